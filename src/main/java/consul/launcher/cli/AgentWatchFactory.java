@@ -60,7 +60,7 @@ final class AgentWatchFactory implements AgentWatch.Dependencies {
         this.plan = plan;
         this.role = role;
         this.context = context;
-        this.settings = context.settings();
+        this.settings = context.settings().with(plan.discovery().implied());
         this.log = context.log();
         this.ec2 = new Ec2Client(settings, this::identity, problem -> log.warn(problem.line()));
         this.data = ExplicitSettings.dataDirectory(plan.agentArguments())
@@ -201,7 +201,7 @@ final class AgentWatchFactory implements AgentWatch.Dependencies {
 
     /// The plan's identity, or where the start had no need of the instance id, as with `-node` and `-advertise`
     /// given, what EC2 answers now: the end of the instance and the recovery of a quorum need it.
-    private Identity identity() {
+    private synchronized Identity identity() {
         Identity known = identity;
         if (known == null) {
             known = plan.identity().instanceId().isPresent() || !TerminationNotices.isPossible(settings.metadata())

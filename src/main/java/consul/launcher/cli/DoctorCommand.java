@@ -47,7 +47,10 @@ final class DoctorCommand implements Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final LauncherContext context;
-    private final Settings settings;
+
+    /// Once the launch is planned, with the tag that the agent's own configuration has.
+    private Settings settings;
+
     private boolean foundProblem;
 
     DoctorCommand(LauncherContext context) {
@@ -71,9 +74,13 @@ final class DoctorCommand implements Subcommand {
         Identity identity = metadata();
         LaunchPlanner planner = new LaunchPlanner(context, (_, _) -> new IdentitySource.Found(identity));
         Optional<LaunchPlan> plan = plan(planner, arguments);
+        settings = planner.clusterSettings();
         AgentRole role = planner.role().orElse(AgentRole.CLIENT);
         plan.ifPresent(it -> data(it, identity, running.isEmpty()));
         ec2Api(identity);
+        if (plan.isPresent() && plan.get().discovery().searchesByTag()) {
+            consulSearch(identity);
+        }
         if (role == AgentRole.SERVER && settings.hooks().areSet()) {
             lifecycleHooks(identity);
         }
@@ -237,6 +244,13 @@ final class DoctorCommand implements Subcommand {
         }
     }
 
+    private void consulSearch(Identity identity) {
+        Optional<String> obstacle = new ConsulSearch(settings, identity, context.runner()).obstacle();
+        if (obstacle.isPresent()) {
+            print("join", "warning", obstacle.get() + ", so the agent depends on the launcher's own search");
+        }
+    }
+
     /// Its settings' problems are told before.
     private Ec2Client ec2(Identity identity) {
         return new Ec2Client(settings, () -> identity, _ -> {});
@@ -246,7 +260,7 @@ final class DoctorCommand implements Subcommand {
         Path data =
                 AgentLocator.dataDirectory(settings.container().dataDirectory().value(), context.proc());
         SnapshotStatus status =
-                SnapshotStatus.of(settings, data, context.clock().instant());
+                SnapshotStatus.of(context.settings(), data, context.clock().instant());
         if (status.good()) {
             ok("snapshots", status.text());
         } else {

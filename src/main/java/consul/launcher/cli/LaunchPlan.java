@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import consul.launcher.command.AgentRole;
+import consul.launcher.command.Discovery;
 import consul.launcher.command.Flag;
 import consul.launcher.command.SecretMasker;
 import consul.launcher.config.ContainerSettings;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 /// @param steps what is changed first
 /// @param execution what is run in the end
 /// @param identity of this instance, as far as it was asked for
+/// @param discovery how the agent finds its cluster
 record LaunchPlan(
         boolean startsAgent,
         Optional<AgentRole> role,
@@ -30,6 +32,7 @@ record LaunchPlan(
         List<SetupStep> steps,
         ExecCommand execution,
         Identity identity,
+        Discovery discovery,
         List<String> notes,
         List<String> warnings) {
 

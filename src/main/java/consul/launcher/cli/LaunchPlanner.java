@@ -4,6 +4,7 @@ import consul.launcher.command.AgentCommandBuilder;
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.ConfigurationText;
 import consul.launcher.command.Diagnostics;
+import consul.launcher.command.Discovery;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.command.Flag;
 import consul.launcher.config.AgentSettings;
@@ -25,12 +26,15 @@ import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;
 import consul.launcher.container.SetupPlanner;
 import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentitySource;
+import consul.launcher.metadata.TerminationNotices;
 import consul.launcher.process.ExecCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +67,8 @@ final class LaunchPlanner {
     private final Diagnostics diagnostics = new Diagnostics();
 
     private Optional<AgentRole> role = Optional.empty();
+
+    private Discovery discovery = Discovery.NONE;
 
     /// That the planned agent reads.
     private List<Path> configurationFiles = List.of();
@@ -113,9 +119,13 @@ final class LaunchPlanner {
         diagnostics.notes().addAll(addresses.notices());
         Privileges privileges = privileges(true, scriptProblems::add);
         Optional<String> local = localConfig(command);
-        AgentCommandBuilder agent =
-                new AgentCommandBuilder(settings.agent(), explicit(arguments, addresses), diagnostics);
+        ExplicitSettings explicit = explicit(arguments, addresses);
+        AgentCommandBuilder agent = new AgentCommandBuilder(settings.agent(), explicit, diagnostics);
         role = agent.role();
+        if (!agent.isPlain()) {
+            discovery =
+                    Discovery.of(explicit, settings.agent(), settings.agent().tag(), diagnostics);
+        }
         boolean asks = !agent.wanted().isEmpty();
         if (asks) {
             diagnostics.problems().addAll(settings.problems(Part.METADATA));
@@ -139,9 +149,12 @@ final class LaunchPlanner {
         if (!agent.isPlain()) {
             warnOfForeignData(data, privileges);
         }
-        // What can't be seen isn't absent.
+        // If the file can't be checked, assume that it exists.
+        boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
+        List<String> foundServers =
+                new ConsulSearch(clusterSettings(), identity, context.runner()).serversToPass(discovery, diagnostics);
         var host = new AgentCommandBuilder.Host(
-                interfaces::has, interfaces::isOnCard, !Files.notExists(data.resolve("node-id")));
+                interfaces::has, interfaces::isOnCard, hasNodeId, hostName(), data, foundServers);
         List<Flag> flags = agent.complete(
                 List.of(
                         directory("-data-dir=", container.dataDirectory()),
@@ -159,7 +172,7 @@ final class LaunchPlanner {
             diagnostics.note("no server to join is set, so this client waits until another agent joins it: set TAG_KEY"
                     + " and TAG_VALUE, or CONSUL_RETRY_JOIN, or give -retry-join");
         }
-        role.ifPresent(it -> WatchNotes.add(settings, it, diagnostics));
+        role.ifPresent(it -> WatchNotes.add(clusterSettings(), it, diagnostics));
         return new LaunchPlan(
                 true,
                 role,
@@ -170,6 +183,7 @@ final class LaunchPlanner {
                 setup.steps(),
                 execution(privileges, words.subList(0, words.size() - arguments.size()), arguments),
                 identity,
+                discovery,
                 diagnostics.notes(),
                 diagnostics.warnings());
     }
@@ -178,9 +192,12 @@ final class LaunchPlanner {
     private LaunchPlan explicitAgent(ContainerCommand command) {
         ExplicitSettings explicit = ExplicitSettings.of(command.flags());
         configurationFiles = explicit.files();
-        AgentCommandBuilder agent =
-                new AgentCommandBuilder(AgentSettings.from(new Environment(Map.of())), explicit, new Diagnostics());
+        AgentSettings noVariables = AgentSettings.from(new Environment(Map.of()));
+        AgentCommandBuilder agent = new AgentCommandBuilder(noVariables, explicit, new Diagnostics());
         role = agent.role();
+        if (!agent.isPlain()) {
+            discovery = Discovery.of(explicit, noVariables, settings.agent().tag(), diagnostics);
+        }
         // Rule 15: what the variables would add to `agent …` isn't added here.
         List<String> names = new ArrayList<>(settings.environment()
                 .present("CONSUL_BIND", "CONSUL_BIND_INTERFACE", "CONSUL_CLIENT", "CONSUL_CLIENT_INTERFACE"));
@@ -204,7 +221,7 @@ final class LaunchPlanner {
         if (command.startsAgent()) {
             warn(privileges);
             tellFiles(privileges);
-            role.ifPresent(it -> WatchNotes.add(settings, it, diagnostics));
+            role.ifPresent(it -> WatchNotes.add(clusterSettings(), it, diagnostics));
         }
         return new LaunchPlan(
                 command.startsAgent(),
@@ -216,6 +233,7 @@ final class LaunchPlanner {
                 setup.steps(),
                 execution(privileges, command.added(), command.given()),
                 Identity.unknown(),
+                discovery,
                 diagnostics.notes(),
                 diagnostics.warnings());
     }
@@ -256,7 +274,45 @@ final class LaunchPlanner {
                     new Problem("can't find out who this instance is", String.join("; ", none.remedies())));
             diagnostics.warnings().addAll(none.attempts());
         }
-        return result instanceof IdentitySource.Found(Identity identity) ? identity : Identity.unknown();
+        return result instanceof IdentitySource.Found(Identity identity)
+                ? withInstanceId(identity)
+                : Identity.unknown();
+    }
+
+    /// Adds the node metadata `instance-id` for a server whose flags needed nothing from EC2. The other servers know
+    /// its instance by it when they recover a quorum. EC2 is asked once, and the start goes on without an answer.
+    private Identity withInstanceId(Identity identity) {
+        boolean isTaggedServer = role.equals(Optional.of(AgentRole.SERVER))
+                && clusterSettings().agent().tag().isPresent();
+        boolean canAsk = TerminationNotices.isPossible(settings.metadata())
+                && settings.problems(Part.METADATA).isEmpty();
+        if (!isTaggedServer
+                || !canAsk
+                || identity.nodeName().isPresent()
+                || identity.instanceId().isPresent()) {
+            return identity;
+        }
+        var wanted = EnumSet.of(IdentityField.NODE_NAME, IdentityField.NODE_META);
+        if (metadata.find(settings.metadata().tryingOnce(), wanted) instanceof IdentitySource.Found(Identity found)) {
+            return new Identity(
+                    found.nodeName(), identity.address(), found.region(), found.nodeMeta(), found.networkMode());
+        }
+        return identity;
+    }
+
+    /// The settings, with what the planned agent's own configuration says about its cluster.
+    Settings clusterSettings() {
+        return settings.with(discovery.implied());
+    }
+
+    /// The name that Consul takes without `-node`; empty if it can't be read.
+    private String hostName() {
+        try {
+            return Files.readString(context.proc().resolve("sys/kernel/hostname"))
+                    .strip();
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /// The settings that are used once Consul runs; told now. The EC2 API is asked for instances by tag only.

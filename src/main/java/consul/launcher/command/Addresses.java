@@ -1,8 +1,12 @@
 package consul.launcher.command;
 
 import consul.launcher.config.IpAddress;
+import consul.launcher.metadata.Identity;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +43,20 @@ final class Addresses {
         return bind.isBlank()
                 || bind.contains("{{")
                 || (!bind.startsWith("[") && IpAddress.parse(bind.strip()).isPresent());
+    }
+
+    /// The literal addresses that an agent advertises or binds, and its instance's.
+    static Set<InetAddress> own(ExplicitSettings explicit, Identity identity) {
+        List<String> candidates = new ArrayList<>();
+        explicit.value("-advertise", "advertise_addr").ifPresent(candidates::add);
+        explicit.value("-bind", "bind_addr").ifPresent(candidates::add);
+        identity.address().ifPresent(address -> candidates.add(address.value()));
+        Set<InetAddress> own = new HashSet<>();
+        for (String candidate : candidates) {
+            IpAddress.parse(candidate).ifPresent(own::add);
+        }
+        own.removeIf(InetAddress::isAnyLocalAddress);
+        return own;
     }
 
     /// Whether an address to join is one of an agent's own. The same address with another port is another agent.

@@ -9,7 +9,6 @@ import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.NetworkMode;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,10 +27,11 @@ import java.util.stream.Stream;
 /// | `-server` | `server` | `CONSUL_SERVER` |
 /// | `-ui` | `ui`, `ui_dir`, `ui_config` | `CONSUL_UI`, default of a server |
 /// | `-bootstrap-expect` | `bootstrap_expect`, `bootstrap` | `BOOTSTRAP_EXPECT`, of a server |
-/// | `-node` | `node_name` | metadata: instance or task id |
+/// | `-node` | `node_name` | the agent's data; metadata: instance or task id |
 /// | `-node-id` | `node_id`, `disable_host_node_id` | the same, of a client without data |
 /// | `-advertise` | `advertise_addr`, `bind_addr` on the host's network | metadata: address |
 /// | `-retry-join` | `retry_join` | `TAG_KEY` with `TAG_VALUE`, and `CONSUL_RETRY_JOIN` |
+/// | `-retry-interval` | `retry_interval`, `retry_max` | default `2s` where only addresses are joined |
 /// | `-client` | `client_addr` | default `0.0.0.0`, but of a client on the host's network |
 /// | `-node-meta` | the same key of `node_meta` | metadata |
 /// | `-hcl=leave_on_terminate` | `leave_on_terminate` | `CONSUL_LEAVE` |
@@ -61,7 +61,16 @@ public final class AgentCommandBuilder {
     /// @param hasAddress whether an address is on one of this network namespace's interfaces
     /// @param hasCard whether that is a network card, as on the host's network
     /// @param hasNodeId whether the data directory has a node id
-    public record Host(Predicate<String> hasAddress, Predicate<String> hasCard, boolean hasNodeId) {}
+    /// @param name the host name
+    /// @param data the agent's data directory
+    /// @param foundServers the addresses that the launcher found by the tag, where Consul can't ask EC2 from here
+    public record Host(
+            Predicate<String> hasAddress,
+            Predicate<String> hasCard,
+            boolean hasNodeId,
+            String name,
+            Path data,
+            List<String> foundServers) {}
 
     /// @param diagnostics gets what is to be said about the command
     public AgentCommandBuilder(AgentSettings settings, ExplicitSettings explicit, Diagnostics diagnostics) {
@@ -196,10 +205,11 @@ public final class AgentCommandBuilder {
         if (!plain) {
             String advertised = advertise.map(Setting::value).orElse("");
             if (explicit.isComplete()) {
-                node(identity, host.hasNodeId());
+                node(identity, host);
                 advertised = advertise(identity, host.hasAddress());
             }
-            retryJoin(identity, advertised);
+            flags.addAll(new JoinFlags(settings, explicit, identity, diagnostics)
+                    .derive(role, advertised, host.foundServers()));
             if (explicit.isComplete()) {
                 client(identity.networkMode(), host.hasCard().test(advertised));
                 nodeMeta(identity);
@@ -222,7 +232,14 @@ public final class AgentCommandBuilder {
         return to.isPresent();
     }
 
-    private void node(Identity identity, boolean hasNodeId) {
+    private void node(Identity identity, Host host) {
+        KeptIdentity keeper = new KeptIdentity(explicit, identity, host.data(), diagnostics);
+        Optional<Sourced<String>> kept =
+                role == AgentRole.SERVER ? keeper.ofServer(host.name()) : keeper.ofClient(host.name());
+        if (kept.isPresent()) {
+            pass(kept.get().origin(), "-node=" + kept.get().value());
+            return;
+        }
         if (loses("-node from metadata", node)) {
             return;
         }
@@ -235,7 +252,7 @@ public final class AgentCommandBuilder {
         // Consul makes up a new id where it has no data, and refuses it for as long as it takes the node of the same
         // name for alive. A server's is its vote, which it must not have without its data.
         if (role == AgentRole.CLIENT
-                && !hasNodeId
+                && !host.hasNodeId()
                 && explicit.find("-node-id", "node_id", "-disable-host-node-id", "disable_host_node_id")
                         .isEmpty()) {
             pass(name.origin(), "-node-id=" + nodeId(name.value()));
@@ -293,71 +310,6 @@ public final class AgentCommandBuilder {
                     + ", the instance's first address, where this server doesn't listen (" + bound.by()
                     + "): bind to that, or give what leads to the servers in " + AgentSettings.RETRY_JOIN);
         }
-    }
-
-    /// Joining itself counts as success for Consul and ends its retry-join, so own addresses are left out.
-    private void retryJoin(Identity identity, String advertised) {
-        if (retryJoin.isPresent()) {
-            if (settings.isSet(AgentSettings.TAG_KEY) || settings.isSet(AgentSettings.TAG_VALUE)) {
-                loses("-retry-join by TAG_KEY and TAG_VALUE", retryJoin);
-            }
-            if (settings.isSet(AgentSettings.RETRY_JOIN)) {
-                loses("-retry-join by CONSUL_RETRY_JOIN", retryJoin);
-            }
-            return;
-        }
-        settings.tag().ifPresent(tag -> retryJoinByTag(tag, identity, advertised));
-        if (role == AgentRole.SERVER
-                && settings.tag().isPresent()
-                && settings.retryJoin().isEmpty()
-                && identity.networkMode() == NetworkMode.AWSVPC
-                && !advertised.contains(":")) {
-            diagnostics.warn(
-                    "in awsvpc mode a server has an address of its own, and TAG_KEY and TAG_VALUE lead others to"
-                            + " its instance's: use host mode, or a name that leads to the servers in "
-                            + AgentSettings.RETRY_JOIN);
-        }
-        String port = explicit.find("-serf-lan-port", "ports.serf_lan")
-                .map(Setting::value)
-                .orElse("8301");
-        Set<InetAddress> own = Stream.of(
-                        Optional.of(advertised),
-                        identity.address().map(Sourced::value),
-                        explicit.find("-bind", "bind_addr").map(Setting::value))
-                .flatMap(Optional::stream)
-                .flatMap(address -> IpAddress.parse(address).stream())
-                .filter(address -> !address.isAnyLocalAddress())
-                .collect(Collectors.toSet());
-        for (String entry : settings.retryJoin()) {
-            if (Addresses.isOwn(entry, own, port)) {
-                diagnostics.note("-retry-join " + entry + " not passed: it is this agent's own address");
-            } else {
-                pass(Origin.variable(AgentSettings.RETRY_JOIN), "-retry-join", Addresses.bracketed(entry));
-            }
-        }
-    }
-
-    private void retryJoinByTag(AgentSettings.Tag tag, Identity identity, String advertised) {
-        String value = "provider=aws tag_key=" + quoted(tag.key()) + " tag_value=" + quoted(tag.value());
-        if (advertised.contains(":") && !advertised.contains("{{")) {
-            // By default go-discover takes private IPv4 addresses, of which such instances have none.
-            value += " addr_type=public_v6";
-        }
-        String variables = "TAG_KEY and TAG_VALUE";
-        Optional<Sourced<String>> region = settings.region().or(identity::region);
-        if (region.isPresent()) {
-            value += " region=" + quoted(region.get().value());
-            variables += ", region by " + region.get().origin().describe();
-        } else {
-            diagnostics.note("the -retry-join by tag names no region: Consul asks the metadata service for it");
-        }
-        pass(Origin.variable(variables), "-retry-join", value);
-    }
-
-    /// A value in go-discover's `key=value key=value`: in double quotes where it would be split or trimmed without.
-    /// <https://github.com/hashicorp/go-discover/blob/master/config.go>
-    static String quoted(String value) {
-        return value.matches("[^\"\\\\=\\s\\p{Z}]+") ? value : '"' + value.replaceAll("[\"\\\\]", "\\\\$0") + '"';
     }
 
     /// @param onCard whether the agent is known by the address of a network card

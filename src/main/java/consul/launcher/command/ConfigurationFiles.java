@@ -33,6 +33,7 @@ final class ConfigurationFiles {
     private final String format;
     private final Map<String, Setting> settings = new HashMap<>();
     private final List<Path> files = new ArrayList<>();
+    private final List<Setting> retryJoin = new ArrayList<>();
     private final List<String> unreadable;
 
     /// @param own the launcher's configuration directory, if the agent gets it
@@ -49,6 +50,11 @@ final class ConfigurationFiles {
     /// By their paths.
     Map<String, Setting> settings() {
         return settings;
+    }
+
+    /// The entries of `retry_join` in all files: Consul concatenates lists.
+    List<Setting> retryJoin() {
+        return retryJoin;
     }
 
     /// The files themselves, in the order in which Consul reads them.
@@ -139,13 +145,15 @@ final class ConfigurationFiles {
         }
         try {
             boolean hcl = format.isEmpty() ? name.endsWith(".hcl") : format.equals("hcl");
-            ConfigurationText.read(text, hcl).forEach((key, value) -> {
+            List<String> joins = new ArrayList<>();
+            ConfigurationText.read(text, hcl, joins).forEach((key, value) -> {
                 if (value.isEmpty() && !key.startsWith("node_meta.")) {
                     settings.remove(key); // as good as none
                 } else {
                     settings.put(key, new Setting(value, key + " in " + source));
                 }
             });
+            joins.forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in " + source)));
         } catch (ParseException e) {
             skip(source, String.valueOf(e.getMessage()));
         }

@@ -5,11 +5,13 @@ import consul.launcher.config.Problem;
 import consul.launcher.json.JsonException;
 import consul.launcher.json.JsonNode;
 import java.text.ParseException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// A text of Consul's configuration, in JSON or HCL, read into its values by their paths: `ports.http` is `8500`. Of
 /// a list the last value stands for all, since it only matters whether there is one.
@@ -45,27 +47,42 @@ public final class ConfigurationText {
 
     /// @throws ParseException with a message such as `line 3, column 7: expected a key`, which quotes nothing
     static Map<String, String> read(String text, boolean hcl) throws ParseException {
-        return hcl ? HclReader.read(text) : readJson(text);
+        return read(text, hcl, new ArrayList<>());
     }
 
-    private static Map<String, String> readJson(String text) throws ParseException {
+    /// @param retryJoin gets every entry of the list `retry_join`
+    static Map<String, String> read(String text, boolean hcl, List<String> retryJoin) throws ParseException {
         Map<String, String> values = new HashMap<>();
+        BiConsumer<String, String> collector = (path, value) -> {
+            values.put(path, value);
+            if (path.equals("retry_join")) {
+                retryJoin.add(value);
+            }
+        };
+        if (hcl) {
+            HclReader.read(text, collector);
+        } else {
+            readJson(text, collector);
+        }
+        return values;
+    }
+
+    private static void readJson(String text, BiConsumer<String, String> values) throws ParseException {
         try {
             collect("", JsonNode.parseObject(text), values);
         } catch (JsonException e) {
             throw new ParseException(e.getMessage(), 0);
         }
-        return values;
     }
 
     /// Consul takes a list with one object for the object.
-    private static void collect(String path, JsonNode node, Map<String, String> values) {
+    private static void collect(String path, JsonNode node, BiConsumer<String, String> values) {
         if (node.isObject()) {
             node.members().forEach((key, member) -> collect(path(path, key), member, values));
         } else if (node.isArray()) {
             node.forEach(element -> collect(path, element, values));
         } else if (!node.isMissing()) {
-            values.put(path, node.asText());
+            values.accept(path, node.asText());
         }
     }
 

@@ -31,6 +31,7 @@ public final class ExplicitSettings {
 
     private final List<Path> files = new ArrayList<>();
     private final List<String> unreadable = new ArrayList<>();
+    private final List<Setting> retryJoin = new ArrayList<>();
 
     private ExplicitSettings(AgentArguments arguments, List<Flag> addressFlags) {
         this.arguments = arguments;
@@ -123,6 +124,11 @@ public final class ExplicitSettings {
                 || has("-retry-join", "retry_join", "-join", "start_join", "auto_config.server_addresses");
     }
 
+    /// Every `-retry-join`, and every entry of `retry_join`.
+    List<Setting> retryJoin() {
+        return retryJoin;
+    }
+
     /// What is set in the place of one of the launcher's variables, which then has no effect.
     Optional<Setting> insteadOf(String variable) {
         return switch (variable) {
@@ -176,8 +182,10 @@ public final class ExplicitSettings {
         Map<String, Setting> settings = new HashMap<>();
         for (String fragment : arguments.all("hcl").toList()) {
             try {
-                ConfigurationText.read(fragment, true)
+                List<String> joins = new ArrayList<>();
+                ConfigurationText.read(fragment, true, joins)
                         .forEach((key, value) -> settings.put(key, new Setting(value, key + " in -hcl")));
+                joins.forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in -hcl")));
             } catch (ParseException e) {
                 unreadable.add("an -hcl argument could not be read: " + e.getMessage());
             }
@@ -185,11 +193,14 @@ public final class ExplicitSettings {
         return settings;
     }
 
-    private static Map<String, Setting> flags(AgentArguments arguments, String before, String behind) {
+    private Map<String, Setting> flags(AgentArguments arguments, String before, String behind) {
         Map<String, Setting> flags = new HashMap<>();
         for (AgentArguments.Parsed flag : arguments.flags()) {
             Setting setting = new Setting(flag.value(), before + "-" + flag.name() + behind);
             flags.put("-" + flag.name(), setting);
+            if (flag.name().equals("retry-join")) {
+                retryJoin.add(setting);
+            }
             if (flag.name().equals("node-meta")) {
                 flags.put("node_meta." + flag.value().replaceFirst("(?s):.*", ""), setting);
             }
@@ -210,6 +221,7 @@ public final class ExplicitSettings {
         directory.ifPresent(files::readDirectory);
         arguments.all("config-file", "config-dir").forEach(files::readGiven);
         ranks.add(files.settings());
+        retryJoin.addAll(files.retryJoin());
         this.files.addAll(files.files());
     }
 }

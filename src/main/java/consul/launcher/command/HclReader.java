@@ -1,8 +1,7 @@
 package consul.launcher.command;
 
 import java.text.ParseException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,7 +37,7 @@ final class HclReader {
     private final String input;
     private final boolean json;
     private final Matcher matcher;
-    private final Map<String, String> values = new HashMap<>();
+    private final BiConsumer<String, String> values;
     private int at;
     private int depth;
 
@@ -47,23 +46,23 @@ final class HclReader {
     private char kind;
     private String text = "";
 
-    private HclReader(String input) {
+    private HclReader(String input, BiConsumer<String, String> values) {
+        this.values = values;
         this.input = input;
         this.json = input.stripLeading().startsWith("{");
         this.matcher = BLANKS.matcher(input);
     }
 
-    /// The values by their paths, as [ConfigurationText] has them.
+    /// Passes on each value with its path, as [ConfigurationText] has it.
     ///
     /// @throws ParseException with a message such as `line 3, column 7: expected a key`, which quotes nothing
-    static Map<String, String> read(String text) throws ParseException {
-        HclReader reader = new HclReader(text);
+    static void read(String text, BiConsumer<String, String> values) throws ParseException {
+        HclReader reader = new HclReader(text, values);
         reader.next();
         if (reader.json) {
             reader.next();
         }
         reader.members("", reader.json ? '}' : END);
-        return reader.values;
     }
 
     /// Keys with what they hold.
@@ -101,7 +100,7 @@ final class HclReader {
             throw error("nested deeper than " + DEEPEST + " levels");
         }
         switch (kind) {
-            case STRING, NUMBER_OR_BOOLEAN -> values.put(path, text);
+            case STRING, NUMBER_OR_BOOLEAN -> values.accept(path, text);
             case '{' -> {
                 next();
                 members(path, '}');

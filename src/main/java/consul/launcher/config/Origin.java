@@ -1,5 +1,6 @@
 package consul.launcher.config;
 
+import java.nio.file.Path;
 import java.util.Locale;
 
 /// Where a value came from, so that an operator knows where to change it.
@@ -11,6 +12,7 @@ public record Origin(Kind kind, String detail) {
     public enum Kind {
         ARGUMENT,
         VARIABLE,
+        DATA,
         METADATA,
         DEFAULT
     }
@@ -21,6 +23,11 @@ public record Origin(Kind kind, String detail) {
 
     public static Origin variable(String name) {
         return new Origin(Kind.VARIABLE, name);
+    }
+
+    /// @param source what the agent wrote in an earlier run
+    public static Origin data(Path source) {
+        return new Origin(Kind.DATA, "in " + source);
     }
 
     /// @param source for example `EC2 instance-id`

@@ -1,7 +1,9 @@
 package consul.launcher.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// All settings, read once from the environment. A wrong value is replaced by a usable one, and its problem is kept
@@ -53,6 +55,16 @@ public record Settings(
                 SnapshotSettings.from(environment, of(Part.SNAPSHOT, faults)),
                 HookSettings.from(environment, of(Part.HOOKS, faults)),
                 faults);
+    }
+
+    /// The settings as if these variables were set too.
+    public Settings with(Map<String, String> variables) {
+        if (variables.isEmpty()) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(environment.variables());
+        all.putAll(variables);
+        return read(new Environment(all));
     }
 
     private static Consumer<Problem> of(Part part, List<Fault> faults) {

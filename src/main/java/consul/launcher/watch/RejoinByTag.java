@@ -2,19 +2,12 @@ package consul.launcher.watch;
 
 import consul.launcher.config.Durations;
 import consul.launcher.config.Log;
-import consul.launcher.consul.AgentSelf;
-import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
-import consul.launcher.ec2.AwsFailure;
 import consul.launcher.ec2.DescribeInstancesResult;
-import consul.launcher.ec2.DescribeInstancesResult.Instances;
-import consul.launcher.ec2.Ec2Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -36,18 +29,10 @@ public final class RejoinByTag {
     /// How often a server with a leader checks whether it sees other servers.
     private static final Duration MEMBER_CHECK_INTERVAL = Duration.ofSeconds(60);
 
-    /// One living server is enough, as gossip does the rest; several at once, since some may be on their way
-    /// down.
-    private static final int MAX_JOINS = 5;
-
-    /// The quorum is watched by the same thread.
-    private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(8);
-
-    private final String instanceId;
+    private final ServerJoiner joiner;
     private final ConsulClient agent;
     private final int servers;
     private final Supplier<DescribeInstancesResult> tagged;
-    private final Function<String, ConsulClient> opener;
     private final DoubleSupplier chance;
     private final InstantSource clock;
     private final Log log;
@@ -72,11 +57,10 @@ public final class RejoinByTag {
             DoubleSupplier chance,
             InstantSource clock,
             Log log) {
-        this.instanceId = instanceId;
+        this.joiner = new ServerJoiner(instanceId, agent, opener, clock);
         this.agent = agent;
         this.servers = servers;
         this.tagged = tagged;
-        this.opener = opener;
         this.chance = chance;
         this.clock = clock;
         this.log = log;
@@ -98,7 +82,10 @@ public final class RejoinByTag {
         if (!now.isBefore(next.get())) {
             attempt++;
             next = Optional.of(now.plus(pause(attempt, chance.getAsDouble())));
-            rejoin(leader ? "no other server in sight" : "no leader");
+            boolean joined = joiner.join(leader ? "no other server in sight" : "no leader", tagged, findings);
+            if (joined) {
+                nextMemberCheck = Instant.MIN;
+            }
         }
     }
 
@@ -119,77 +106,11 @@ public final class RejoinByTag {
 
     /// A random time up to 10, 20, 40, … s and at most 5 minutes, but at least half of it.
     static Duration pause(int attempt, double chance) {
-        Duration longest = Durations.backoff(FIRST_PAUSE, MAX_PAUSE, attempt);
+        return withJitter(Durations.backoff(FIRST_PAUSE, MAX_PAUSE, attempt), chance);
+    }
+
+    /// A time between half of the longest and all of it.
+    static Duration withJitter(Duration longest, double chance) {
         return Duration.ofMillis((long) (longest.toMillis() * (0.5 + chance / 2)));
-    }
-
-    private void rejoin(String why) {
-        ApiAnswer<List<Member>> gossip = agent.members();
-        ApiAnswer<AgentSelf> self = agent.self();
-        if (!(gossip instanceof ApiAnswer.Ok(List<Member> members)) || !(self instanceof ApiAnswer.Ok(AgentSelf me))) {
-            String refusal = gossip instanceof ApiAnswer.Ok ? self.describe() : gossip.describe();
-            findings.info(why + ", and the own agent can't be asked for its members: " + refusal);
-            return;
-        }
-        switch (tagged.get()) {
-            case AwsFailure failure ->
-                findings.info(why + ", and the servers can't be looked for: " + failure.detail());
-            case Instances found -> join(why, unknownInstances(found.all(), members, me.member()), me);
-        }
-    }
-
-    /// The running instances that gossip doesn't know as alive, by address or by name: EC2 shows the first of
-    /// an instance's addresses, which needn't be the one that its agent advertises. Never this one.
-    private List<Ec2Instance> unknownInstances(List<Ec2Instance> found, List<Member> members, Member self) {
-        return found.stream()
-                .filter(it -> it.state() == Ec2Instance.State.RUNNING
-                        && it.address().isPresent()
-                        && !it.id().equals(instanceId)
-                        && !it.address().get().equals(self.address())
-                        && members.stream()
-                                .filter(member -> member.status() == Member.Status.ALIVE)
-                                .noneMatch(member -> member.name().equals(it.id())
-                                        || member.address().equals(it.address().get())))
-                .toList();
-    }
-
-    private void join(String why, List<Ec2Instance> unknown, AgentSelf self) {
-        boolean blank = self.raft().filter(raft -> !raft.isBlank()).isEmpty();
-        List<String> joined = new ArrayList<>();
-        List<String> failed = new ArrayList<>();
-        Instant end = clock.instant().plus(MAX_JOIN_TIME);
-        for (Ec2Instance instance : unknown) {
-            if (joined.size() + failed.size() == MAX_JOINS || clock.instant().isAfter(end)) {
-                break;
-            }
-            String address = instance.address().orElseThrow();
-            String name = instance.id() + " at " + address;
-            if (!blank && !isOfThisCluster(address, self.member().raftAddress())) {
-                failed.add(name + ", is of another cluster or doesn't say");
-                continue;
-            }
-            // The port of gossip is taken to be the same in the whole cluster.
-            switch (agent.join(Member.hostAndPort(address, self.member().port()))) {
-                case ApiAnswer.Ok<String> _ -> joined.add(name);
-                case ApiAnswer.Denied(String rule) -> failed.add(name + ", needs " + rule);
-                default -> failed.add(name);
-            }
-        }
-        if (!joined.isEmpty()) {
-            nextMemberCheck = Instant.MIN;
-            findings.info(why + ": joined " + String.join(", ", joined) + ", found by tag");
-        } else if (!failed.isEmpty()) {
-            findings.info(why + ": found by tag, but can't join: " + String.join("; ", failed));
-        }
-    }
-
-    /// Whether a server that holds raft state may be joined with the one at an address. The leader of another
-    /// cluster would make it a follower and overwrite its log, so only with one that counts this one among
-    /// its peers, or that is blank: no peers, and no leader. Needs no token.
-    private boolean isOfThisCluster(String address, String ownRaft) {
-        ConsulClient other = opener.apply(address);
-        return other.leader() instanceof ApiAnswer.Ok(String leader)
-                && other.peers() instanceof ApiAnswer.Ok(List<String> peers)
-                && (peers.contains(ownRaft) || (peers.isEmpty() && leader.isEmpty()));
     }
 }

@@ -27,9 +27,9 @@ class AgentCommandBuilderTest {
             agent                                            | CLIENT | WHO -client=0.0.0.0 META
             CONSUL_SERVER=true agent -server=false           | CLIENT | WHO -client=0.0.0.0 META
             CONSUL_UI=true agent                             | CLIENT | -ui WHO -client=0.0.0.0 META
-            TAG_KEY=role TAG_VALUE=consul agent | CLIENT | WHO -retry-join provider=aws tag_key=role tag_value=consul region=eu-west-1 -client=0.0.0.0 META
-            TAG_KEY=a TAG_VALUE=b CONSUL_RETRY_JOIN=c agent | CLIENT | WHO -retry-join provider=aws tag_key=a tag_value=b region=eu-west-1 -retry-join c -client=0.0.0.0 META
-            AWS_REGION=us-east-1 TAG_KEY=a TAG_VALUE=b agent | CLIENT | WHO -retry-join provider=aws tag_key=a tag_value=b region=us-east-1 -client=0.0.0.0 META
+            TAG_KEY=role TAG_VALUE=consul agent | CLIENT | WHO -retry-join provider=aws tag_key=role tag_value=consul service=ec2 addr_type=private_v4 region=eu-west-1 -client=0.0.0.0 META
+            TAG_KEY=a TAG_VALUE=b CONSUL_RETRY_JOIN=c agent | CLIENT | WHO -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=eu-west-1 -retry-join c -client=0.0.0.0 META
+            AWS_REGION=us-east-1 TAG_KEY=a TAG_VALUE=b agent | CLIENT | WHO -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=us-east-1 -client=0.0.0.0 META
             agent -client 127.0.0.1                          | CLIENT | WHO META
             agent -bind 10.0.0.9                             | CLIENT | -node=i-1 -client=0.0.0.0 META
             # servers
@@ -39,7 +39,7 @@ class AgentCommandBuilderTest {
             BOOTSTRAP_EXPECT=3 agent --server=T              | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
             agent -server -bootstrap-expect=3                | SERVER | -ui WHO -client=0.0.0.0 META
             agent -server -bootstrap-expect 3 -ui            | SERVER | WHO -client=0.0.0.0 META
-            agent -server -retry-join first                  | SERVER | -ui WHO -client=0.0.0.0 META
+            agent -server -retry-join first                  | SERVER | -ui WHO -retry-interval=2s -client=0.0.0.0 META
             agent -server -bootstrap                         | SERVER | -ui WHO -client=0.0.0.0 META
             agent -server -bootstrap-expect=0                | SERVER | -ui WHO -client=0.0.0.0 META
             CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap-expect=3 | SERVER | -server -ui WHO -client=0.0.0.0 META
@@ -62,9 +62,9 @@ class AgentCommandBuilderTest {
             network=HOST BOOTSTRAP_EXPECT=3 agent -server    | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
             agent -bind=127.0.0.1                            | CLIENT | WHO -client=0.0.0.0 META
             here=172.17.0.2 agent -bind=172.17.0.2           | CLIENT | WHO -client=0.0.0.0 META
-            TAG_KEY=a TAG_VALUE=b agent -bind=fd00::5 | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b addr_type=public_v6 region=eu-west-1 -client=0.0.0.0 META
-            TAG_KEY=a TAG_VALUE=b agent -advertise=fd00::5 | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b addr_type=public_v6 region=eu-west-1 -client=0.0.0.0 META
-            TAG_KEY=a TAG_VALUE=b agent -advertise={{x"::"}} | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b region=eu-west-1 -client=0.0.0.0 META
+            TAG_KEY=a TAG_VALUE=b agent -bind=fd00::5 | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=public_v6 region=eu-west-1 -client=0.0.0.0 META
+            TAG_KEY=a TAG_VALUE=b agent -advertise=fd00::5 | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=public_v6 region=eu-west-1 -client=0.0.0.0 META
+            TAG_KEY=a TAG_VALUE=b agent -advertise={{x"::"}} | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=eu-west-1 -client=0.0.0.0 META
             # development and help
             agent -dev                                       | DEV    | ^^
             CONSUL_SERVER=x BOOTSTRAP_EXPECT=y TAG_KEY=z CONSUL_RETRY_JOIN=a,b agent --dev=true -node x | DEV | ^^
@@ -156,7 +156,7 @@ class AgentCommandBuilderTest {
                         "-bootstrap-expect=3: variable BOOTSTRAP_EXPECT",
                         "-node=i-1: metadata EC2 instance-id",
                         "-advertise=10.0.0.5: metadata EC2 local-ipv4",
-                        "-retry-join provider=aws tag_key=a tag_value=b region=eu-west-1:"
+                        "-retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=eu-west-1:"
                                 + " variable TAG_KEY and TAG_VALUE, region by metadata EC2 placement/region",
                         "-retry-join c: variable CONSUL_RETRY_JOIN",
                         "-client=0.0.0.0: default: every interface of the container",
@@ -186,11 +186,12 @@ class AgentCommandBuilderTest {
     void quotesInATagWhatGoDiscoverWouldSplit(String tag, String quoted) {
         List<String> words = Draft.words(Draft.of("AWS_REGION=eu-west-1")
                 .set("TAG_KEY", tag)
-                .set("TAG_VALUE", tag)
+                .set("TAG_VALUE", "a b")
                 .flags());
 
         assertTrue(
-                words.contains("provider=aws tag_key=" + quoted + " tag_value=" + quoted + " region=eu-west-1"),
+                words.contains("provider=aws tag_key=" + quoted
+                        + " tag_value=\"a b\" service=ec2 addr_type=private_v4 region=eu-west-1"),
                 words::toString);
     }
 
@@ -263,7 +264,7 @@ class AgentCommandBuilderTest {
                         "-data-dir=D",
                         "-config-dir=C",
                         "-retry-join",
-                        "provider=aws tag_key=a tag_value=b",
+                        "provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4",
                         "-client=0.0.0.0"),
                 Draft.words(draft.complete(builder, Identity.unknown())));
         assertEquals(
@@ -286,7 +287,8 @@ class AgentCommandBuilderTest {
         List<String> words = Draft.words(draft.complete(draft.builder(), identity));
 
         assertTrue(words.contains("-advertise=2001:db8::1"), words::toString);
-        assertTrue(words.contains("provider=aws tag_key=a tag_value=b addr_type=public_v6"), words::toString);
+        assertTrue(
+                words.contains("provider=aws tag_key=a tag_value=b service=ec2 addr_type=public_v6"), words::toString);
     }
 
     /// Flags of a newer Consul (F5), and what takes the reason for a warning away.

@@ -102,7 +102,13 @@ final class Draft {
                 directories,
                 Map.of(),
                 identity,
-                new AgentCommandBuilder.Host(here::contains, cards::contains, hasNodeId));
+                new AgentCommandBuilder.Host(
+                        here::contains,
+                        cards::contains,
+                        hasNodeId,
+                        "host",
+                        Path.of("/nowhere/consul/data"),
+                        List.of()));
     }
 
     List<String> warnings() {

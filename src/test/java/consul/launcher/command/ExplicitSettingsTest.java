@@ -155,7 +155,7 @@ class ExplicitSettingsTest {
             agent -server                                    | ^^
             CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 agent      | -server -bootstrap-expect=3
             BOOTSTRAP_EXPECT=3 CONSUL_LEAVE=never agent      | -bootstrap-expect=3 -hcl=leave_on_terminate=false
-            TAG_KEY=k TAG_VALUE=v AWS_REGION=eu-west-1 agent | -retry-join provider=aws tag_key=k tag_value=v region=eu-west-1
+            TAG_KEY=k TAG_VALUE=v AWS_REGION=eu-west-1 agent | -retry-join provider=aws tag_key=k tag_value=v service=ec2 addr_type=private_v4 region=eu-west-1
             """)
     void derivesNothingThatAFileItCannotUnderstandMaySet(String line, String derived) {
         Draft draft =

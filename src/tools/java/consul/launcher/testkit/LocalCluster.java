@@ -37,7 +37,16 @@ public final class LocalCluster implements AutoCloseable {
     /// The parent-death watchdog of a launcher ends a moment after it; on a busy machine it may be a long one.
     private static final Duration GRACE = Duration.ofSeconds(30);
 
-    private final Path launcher;
+    /// What starts an agent.
+public enum Entrypoint {
+LAUNCHER,
+/// The stand-in for the official image's script, which reads none of the launcher's variables.
+SCRIPT
+}
+
+private static final Path SCRIPT = Path.of("bin/lib/stand-in/docker-entrypoint.sh");
+
+private final Path launcher;
     private final RealConsul consul;
     private final Path directory;
     private final List<String> join;
@@ -160,7 +169,12 @@ public final class LocalCluster implements AutoCloseable {
     ///
     /// @param more variables beside or instead of the usual ones
     /// @param arguments behind `agent`
-    public synchronized LocalAgent start(LocalAgent.Spec spec, Map<String, String> more, String... arguments) {
+    public LocalAgent start(LocalAgent.Spec spec, Map<String, String> more, String... arguments) {
+return start(Entrypoint.LAUNCHER, spec, more, List.of(arguments));
+}
+
+/// As above, by either entrypoint.
+public synchronized LocalAgent start(Entrypoint entrypoint, LocalAgent.Spec spec, Map<String, String> more, List<String> arguments) {
         if (closed) {
             throw new IllegalStateException("the cluster is closed");
         }
@@ -175,8 +189,9 @@ public final class LocalCluster implements AutoCloseable {
         for (String directory : List.of("CONSUL_DATA_DIR", "CONSUL_CONFIG_DIR")) {
             io(() -> Files.createDirectories(Path.of(environment.get(directory))));
         }
-        // Under nohup, or in the background, it would ignore some signals.
-        Running process = Command.of("env", "--default-signal", launcher, "run", "agent", arguments)
+        List<Object> program = entrypoint == Entrypoint.LAUNCHER ? List.of(launcher, "run") : List.of("sh", SCRIPT);
+// Under nohup, or in the background, it would ignore some signals.
+        Running process = Command.of("env", "--default-signal", program, "agent", arguments)
                 .without("")
                 .with(environment)
                 .to(log)

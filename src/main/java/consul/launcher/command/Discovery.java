@@ -1,0 +1,101 @@
+package consul.launcher.command;
+
+import consul.launcher.command.ExplicitSettings.Setting;
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.Booleans;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// How an agent finds its cluster, whether the launcher's variables or Consul's own settings say so.
+///
+/// @param implied the launcher's variables as Consul's own settings imply them: a cluster from
+///     before the launcher has its tag in `-retry-join` and its size in `-bootstrap-expect`
+/// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
+/// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
+/// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
+public record Discovery(Map<String, String> implied, boolean searchesByTag, boolean hasOwnPace, boolean guardsApi) {
+
+    /// Of a command that joins nothing.
+    public static final Discovery NONE = new Discovery(Map.of(), false, false, false);
+
+    /// @param variables those that become flags of this agent
+    /// @param launcherTag `TAG_KEY` and `TAG_VALUE`
+    public static Discovery of(
+            ExplicitSettings explicit,
+            AgentSettings variables,
+            Optional<AgentSettings.Tag> launcherTag,
+            Diagnostics diagnostics) {
+        Map<String, String> implied = new TreeMap<>();
+        explicit.value("-bootstrap-expect", "bootstrap_expect")
+                .flatMap(ServerFlags::wholeNumber)
+                .filter(count -> count > 0)
+                .ifPresent(count -> implied.put(AgentSettings.BOOTSTRAP_EXPECT, count.toString()));
+
+        List<Setting> searches = entries(explicit, variables).stream()
+                .filter(entry -> JoinString.parse(entry.value()).searchesEc2())
+                .toList();
+        boolean searchesByTag;
+        if (launcherTag.isPresent()) {
+            boolean isDerived = variables.tag().isPresent()
+                    && explicit.insteadOf(AgentSettings.TAG_KEY).isEmpty();
+            searchesByTag = isDerived
+                    || searches.stream().anyMatch(search -> tagOf(search).equals(launcherTag));
+        } else {
+            implied.putAll(tagVariables(searches, diagnostics));
+            searchesByTag = implied.containsKey(AgentSettings.TAG_KEY);
+        }
+        boolean guardsApi = Stream.of("acl.enabled", "auto_encrypt.tls", "auto_config.enabled")
+                .anyMatch(key -> explicit.value(key).flatMap(Booleans::ofGo).orElse(false));
+        return new Discovery(implied, searchesByTag, hasOwnPace(explicit), guardsApi);
+    }
+
+    static boolean hasOwnPace(ExplicitSettings explicit) {
+        return explicit.has("-retry-interval", "retry_interval", "-retry-max", "retry_max");
+    }
+
+    /// What the user tells Consul to join.
+    private static List<Setting> entries(ExplicitSettings explicit, AgentSettings variables) {
+        if (explicit.insteadOf(AgentSettings.RETRY_JOIN).isPresent()) {
+            return explicit.retryJoin();
+        }
+        return variables.retryJoin().stream()
+                .map(entry -> new Setting(entry, AgentSettings.RETRY_JOIN))
+                .toList();
+    }
+
+    /// Recovery must see every instance that may be a server, so a tag is taken only if it is the only one.
+    private static Map<String, String> tagVariables(List<Setting> searches, Diagnostics diagnostics) {
+        if (searches.isEmpty()) {
+            return Map.of();
+        }
+        Setting first = searches.getFirst();
+        Optional<AgentSettings.Tag> tag = tagOf(first);
+        Optional<String> region = regionOf(first);
+        boolean allAlike = searches.stream()
+                .allMatch(it -> tagOf(it).equals(tag) && regionOf(it).equals(region));
+        if (tag.isEmpty() || !allAlike) {
+            diagnostics.warn(
+                    "the launcher can't take the servers' tag from " + first.by() + ", since it needs one tag"
+                            + " without wildcards in one region. It can't find lost servers or recover a quorum: set TAG_KEY and TAG_VALUE");
+            return Map.of();
+        }
+        diagnostics.note(
+                "the servers' tag is " + tag.get().key() + "=" + tag.get().value() + ", from " + first.by());
+        Map<String, String> variables = new TreeMap<>();
+        variables.put(AgentSettings.TAG_KEY, tag.get().key());
+        variables.put(AgentSettings.TAG_VALUE, tag.get().value());
+        region.ifPresent(name -> variables.put(AgentSettings.REGION, name));
+        return variables;
+    }
+
+    private static Optional<AgentSettings.Tag> tagOf(Setting search) {
+        return JoinString.parse(search.value()).tag();
+    }
+
+    private static Optional<String> regionOf(Setting search) {
+        return JoinString.parse(search.value()).region();
+    }
+}

@@ -1,0 +1,84 @@
+package consul.launcher.command;
+
+import consul.launcher.config.AgentSettings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A `-retry-join` for cloud auto-join, in go-discover's form: `provider=aws tag_key=Role tag_value="a b"`.
+/// <https://github.com/hashicorp/go-discover/blob/master/config.go>
+final class JoinString {
+
+    private static final String WORD = "(\"(?:[^\"\\\\]|\\\\[\"\\\\])*+\"|[^ =\"][^ =]*+)";
+    private static final Pattern PAIR = Pattern.compile(" *+" + WORD + " *+= *+" + WORD);
+
+    /// A value of an EC2 filter without wildcards: each `*` and `?` is escaped.
+    private static final Pattern LITERAL = Pattern.compile("(?:[^*?\\\\]|\\\\[*?\\\\])++");
+
+    private final Map<String, String> values;
+
+    private JoinString(Map<String, String> values) {
+        this.values = values;
+    }
+
+    /// Whether Consul takes an entry for such a string, and not for an address.
+    static boolean isOne(String entry) {
+        return entry.contains("provider=");
+    }
+
+    /// An entry that can't be read has no values.
+    static JoinString parse(String entry) {
+        String text = entry.strip();
+        Map<String, String> values = new HashMap<>();
+        Matcher pair = PAIR.matcher(text);
+        for (int at = 0; at < text.length(); at = pair.end()) {
+            if (!pair.region(at, text.length()).lookingAt()) {
+                return new JoinString(Map.of());
+            }
+            values.put(unquoted(pair.group(1)), unquoted(pair.group(2)));
+        }
+        return new JoinString(values);
+    }
+
+    /// The string that finds exactly the instances with a tag. It spells out go-discover's defaults, since current
+    /// Consul logs them as "not supported" when they are left out.
+    static String of(AgentSettings.Tag tag, String addressType) {
+        String literal = tag.value().replaceAll("[*?\\\\]", "\\\\$0");
+        return "provider=aws tag_key=" + quoted(tag.key()) + " tag_value=" + quoted(literal) + " service=ec2 addr_type="
+                + addressType;
+    }
+
+    /// Whether it searches EC2 instances, and not ECS tasks or another cloud.
+    boolean searchesEc2() {
+        return "aws".equals(values.get("provider")) && !"ecs".equals(values.get("service"));
+    }
+
+    /// The tag that it searches for; empty if a part is missing, or the value has a wildcard.
+    Optional<AgentSettings.Tag> tag() {
+        String key = values.getOrDefault("tag_key", "");
+        String value = values.getOrDefault("tag_value", "");
+        if (key.isEmpty() || !LITERAL.matcher(value).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new AgentSettings.Tag(key, unescaped(value)));
+    }
+
+    Optional<String> region() {
+        return Optional.ofNullable(values.get("region"));
+    }
+
+    /// Puts a value in double quotes if go-discover would split or trim it without them.
+    static String quoted(String value) {
+        return value.matches("[^\"\\\\=\\s\\p{Z}]+") ? value : '"' + value.replaceAll("[\"\\\\]", "\\\\$0") + '"';
+    }
+
+    private static String unquoted(String word) {
+        return word.startsWith("\"") ? unescaped(word.substring(1, word.length() - 1)) : word.strip();
+    }
+
+    private static String unescaped(String text) {
+        return text.replaceAll("\\\\(.)", "$1");
+    }
+}
