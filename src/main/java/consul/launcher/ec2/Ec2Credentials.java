@@ -42,14 +42,11 @@ record Ec2Credentials(String source, AwsCredentialsProvider provider) {
                     "the task role (" + (environment.get(RELATIVE).isPresent() ? RELATIVE : FULL) + ")",
                     ContainerCredentialsProvider.builder().build());
         }
-        boolean asksNobody = environment.get(MetadataSettings.MODE).orElse("").equalsIgnoreCase("none");
-        if (asksNobody
-                || Booleans.ofAws(environment.get(MetadataSettings.DISABLED).orElse(""))
-                        .orElse(false)) {
+        if (Booleans.ofAws(environment.get(MetadataSettings.DISABLED).orElse(""))
+                .orElse(false)) {
             return new Ec2Credentials("anywhere", () -> {
                 throw new IllegalStateException("neither " + KEY + " and " + SECRET + " nor " + RELATIVE
-                        + " is set, and "
-                        + (asksNobody ? MetadataSettings.MODE + " is none" : MetadataSettings.DISABLED + " is true"));
+                        + " is set, and " + MetadataSettings.DISABLED + " is true");
             });
         }
         InstanceProfileCredentialsProvider.Builder profile = InstanceProfileCredentialsProvider.builder();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -142,10 +142,12 @@ final class Ec2CredentialsTest {
         assertEquals(Set.of("/v2/credentials/1"), asked());
     }
 
-    @Test
-    void asksTheInstanceProfileElse() {
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "none"})
+    void asksTheInstanceProfileElseWhereverTheIdentityIsFrom(String metadata) {
         try (Ec2Mock mock = Ec2Mock.start(Options.loopback("id=i-0a,address=127.0.1.7"))) {
-            Ec2Credentials credentials = from(Map.of("AWS_EC2_METADATA_SERVICE_ENDPOINT", mock.endpoint("127.0.1.7")));
+            Ec2Credentials credentials = from(Map.of(
+                    "CONSUL_METADATA", metadata, "AWS_EC2_METADATA_SERVICE_ENDPOINT", mock.endpoint("127.0.1.7")));
 
             AwsSessionCredentials profile = assertInstanceOf(
                     AwsSessionCredentials.class, credentials.provider().resolveCredentials());
@@ -155,14 +157,13 @@ final class Ec2CredentialsTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"AWS_EC2_METADATA_DISABLED, TRUE", "CONSUL_METADATA, none"})
-    void asksNobodyWhereMetadataIsDisabled(String name, String value) {
-        Ec2Credentials credentials = from(Map.of(name, value));
+    @Test
+    void asksNobodyWhereMetadataIsDisabled() {
+        Ec2Credentials credentials = from(Map.of("AWS_EC2_METADATA_DISABLED", "TRUE"));
 
         IllegalStateException failure = assertThrows(
                 IllegalStateException.class, () -> credentials.provider().resolveCredentials());
-        assertTrue(String.valueOf(failure.getMessage()).contains(name));
+        assertTrue(String.valueOf(failure.getMessage()).contains("AWS_EC2_METADATA_DISABLED"));
         assertEquals(0, server.getRequestCount());
     }
 }
