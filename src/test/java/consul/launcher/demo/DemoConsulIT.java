@@ -1,5 +1,6 @@
 package consul.launcher.demo;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.Command;
@@ -39,6 +40,20 @@ final class DemoConsulIT {
             awaitText(demo, "3 of 3 servers are voters");
             demo.signal("TERM");
             awaitText(demo, "demo: stopped, nothing is left behind");
+        }
+    }
+
+    @Test
+    void checksWhatItShowsAndEndsByItself() {
+        Path launcher = Command.LAUNCHER.resolve("consul-launcher");
+        try (Running demo = Command.java(Main.class, launcher, RealConsul.find().binary(), directory, "--check")
+                .start()) {
+            LocalCluster.until(
+                    () -> "the end of " + demo,
+                    () -> !demo.isAlive() || demo.stdoutSoFar().contains("Ctrl-C"));
+
+            assertFalse(demo.isAlive(), demo::toString);
+            assertTrue(demo.await().exits(0).stdout().endsWith("demo: all checks passed\n"), demo::toString);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The program behind `bin/demo`, a cluster whose servers are replaced as by an autoscaling group: `Main LAUNCHER
-/// CONSUL DIRECTORY [--advise]`. It ends with TERM; a terminal's INT would reach the agents too, so
+/// CONSUL DIRECTORY [--advise | --check]`. It ends with TERM; a terminal's INT would reach the agents too, so
 /// `bin/demo` turns that into TERM.
 public final class Main {
 
@@ -56,6 +56,7 @@ public final class Main {
 
     private final Set<String> shown = new HashSet<>();
     private volatile boolean stopping;
+    private volatile boolean checksPassed;
 
     private Main(LocalCluster cluster, Path directory, String recovery) {
         this.cluster = cluster;
@@ -66,15 +67,20 @@ public final class Main {
     public static void main(String[] args) {
         RealConsul consul = new RealConsul(Path.of(args[1]));
         Path directory = Path.of(args[2]);
+        String option = args.length > 3 ? args[3] : "";
         Main demo = new Main(
                 new LocalCluster(Path.of(args[0]), consul, directory, addresses(FIRST, FIRST + SERVERS - 1)),
                 directory,
-                args.length > 3 ? "advise" : "auto");
+                option.equals("--advise") ? "advise" : "auto");
         Runtime.getRuntime().addShutdownHook(new Thread(demo::stop));
         try {
             demo.form();
-            demo.explain();
-            demo.stay();
+            if (option.equals("--check")) {
+                demo.check();
+            } else {
+                demo.explain();
+                demo.stay();
+            }
         } catch (AssertionError | IllegalStateException e) {
             if (!demo.stopping) {
                 System.out.println("demo: FAILED: " + e.getMessage());
@@ -93,6 +99,9 @@ public final class Main {
         try {
             cluster.close();
             System.out.println("\ndemo: stopped, nothing is left behind");
+            if (checksPassed) {
+                System.out.println("demo: all checks passed");
+            }
         } catch (AssertionError e) {
             System.out.println("\ndemo: " + e.getMessage());
             Runtime.getRuntime().halt(1);
@@ -120,6 +129,11 @@ public final class Main {
                 () -> servers.stream().allMatch(Main::isComplete));
         event("each server has all data, as a recovery must know");
         event("the leader's launcher has taken a snapshot: " + snapshot());
+    }
+
+    private void check() {
+        new Checks(cluster, servers.getFirst()).run();
+        checksPassed = true;
     }
 
     /// The newest one in the store.
