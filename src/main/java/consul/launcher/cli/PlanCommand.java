@@ -70,12 +70,12 @@ record PlanCommand(LauncherContext context) implements Subcommand {
 
     private static String json(LaunchPlan plan) {
         return JsonText.of(JsonText.object(
-                "argv", SecretMasker.words(plan.execution().words()),
+                "argv", SecretMasker.wordsForPrograms(plan.execution().words()),
                 "mode", plan.mode(),
                 "user", user(plan.privileges()),
                 "environment", plan.execution().environment(),
                 "files", plan.steps().stream().map(PlanCommand::file).toList(),
-                "flags", SecretMasker.flags(plan.flags()),
+                "flags", SecretMasker.flagsForPrograms(plan.flags()),
                 "warnings", plan.warnings().stream().map(UrlMasker::inText).toList(),
                 "notes", plan.notes().stream().map(UrlMasker::inText).toList()));
     }

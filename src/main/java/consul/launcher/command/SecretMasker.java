@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,7 +50,16 @@ public final class SecretMasker {
 
     /// The same flags, masked.
     public static List<Flag> flags(List<Flag> flags) {
-        Iterator<String> shown = words(
+        return flags(flags, SecretMasker::words);
+    }
+
+    /// The same flags, masked as by [#wordsForPrograms].
+    public static List<Flag> flagsForPrograms(List<Flag> flags) {
+        return flags(flags, SecretMasker::wordsForPrograms);
+    }
+
+    private static List<Flag> flags(List<Flag> flags, UnaryOperator<List<String>> mask) {
+        Iterator<String> shown = mask.apply(
                         flags.stream().flatMap(flag -> flag.words().stream()).toList())
                 .iterator();
         return flags.stream()
@@ -76,6 +86,21 @@ public final class SecretMasker {
                 shown.add(isValue && !isSecretFlag ? HIDDEN : inside(word));
             }
             isValue = isSecretFlag && flag.group(2) == null;
+        }
+        return shown;
+    }
+
+    /// As [#words], but an `-hcl` text without a sign of a secret stays, so that a program can compare or run the
+    /// command. Logs hide every such text, since more people read them.
+    public static List<String> wordsForPrograms(List<String> words) {
+        List<String> shown = new ArrayList<>(words(words));
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            boolean followsFlag = i > 0 && words.get(i - 1).matches("--?hcl");
+            boolean isHcl = followsFlag || word.startsWith("-hcl=") || word.startsWith("--hcl=");
+            if (isHcl && !HclSecrets.mayBeIn(word)) {
+                shown.set(i, word);
+            }
         }
         return shown;
     }

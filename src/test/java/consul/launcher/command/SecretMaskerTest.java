@@ -60,6 +60,28 @@ class SecretMaskerTest {
         assertEquals(List.of(shown.split(";", -1)), SecretMasker.words(List.of(words.split(";", -1))));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ports { dns = 53 }                                   | true
+            acl { enable_token_persistence = true }              | true
+            key_file = "/tls/server-key.pem"                     | true
+            retry_join = ["provider=aws tag_key=a tag_value=b"]  | true
+            acl { enabled = true tokens { agent = "X" } }        | false
+            key_file = "/a" encrypt = "X"                        | false
+            encrypt=X                                            | false
+            encrypt=true+X                                       | false
+            retry_join = ["provider=aws secret_access_key=X"]    | false
+            watches = [{ args = ["curl", "-u", "a:X"] }]         | false
+            check { http = "http://a:X@b/" }                     | false
+            """)
+    void showsProgramsOnlyHclWithoutASecret(String hcl, boolean isShown) {
+        String shown = isShown ? hcl : "***";
+
+        assertEquals(
+                List.of("-hcl", shown, "--hcl=" + shown),
+                SecretMasker.wordsForPrograms(List.of("-hcl", hcl, "--hcl=" + hcl)));
+    }
+
     @Test
     void hidesAValueThatIsAFlagOfItsOwn() {
         List<Flag> flags = List.of(
