@@ -8,6 +8,7 @@ import consul.launcher.config.Problem;
 import consul.launcher.config.Sourced;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.container.DataDirectoryLock;
+import consul.launcher.container.RaftStoreLock;
 import consul.launcher.metadata.Identity;
 import consul.launcher.process.RunningAgents;
 import consul.launcher.recovery.RecoveryFiles;
@@ -33,33 +34,61 @@ final class DataDirectory implements AutoCloseable {
     private final LaunchPlan plan;
     private final LauncherContext context;
     private final Log log;
+    private final Path configured;
+    private final Path data;
     private final List<DataDirectoryLock> locks = new ArrayList<>();
+
+    /// True once this launcher has the lock, or knows that the directory can't be locked.
+    private boolean lockSettled;
+
     private boolean keepsReadiness;
 
     DataDirectory(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
         this.context = context;
         this.log = context.log();
+        this.configured = context.settings().container().dataDirectory().value();
+        this.data = plan.keepsData()
+                ? ExplicitSettings.dataDirectory(plan.agentArguments()).orElse(configured)
+                : configured;
     }
 
-    void takeOver() {
-        Path configured = context.settings().container().dataDirectory().value();
-        Path data = ExplicitSettings.dataDirectory(plan.agentArguments()).orElse(configured);
-        Optional<String> holder = lock(data, true).or(() -> runningAgent(data));
-        if (holder.isPresent()) {
-            throw new LaunchException(
-                    LaunchException.FAILED,
-                    "the data directory " + data + " is in use by " + holder.get()
-                            + ": stop that one, or give this agent another data directory (CONSUL_DATA_DIR)");
+    /// Tries to get the directory for this launcher alone. Writes nothing but the lock, and may be repeated.
+    ///
+    /// @return a sentence that says who else uses it; empty if nobody does, or if the command keeps no data
+    Optional<String> claim() {
+        if (!plan.keepsData()) {
+            return Optional.empty();
         }
+        if (!lockSettled) {
+            Optional<String> launcher = lock(data, true);
+            if (launcher.isPresent()) {
+                return launcher.map(this::inUseBy);
+            }
+            lockSettled = true;
+        }
+        Optional<String> agent = runningAgent();
+        if (agent.isPresent()) {
+            return agent.map(this::inUseBy);
+        }
+        return RaftStoreLock.lockedFile(data, context.runner())
+                .map(file -> inUseBy("a server in another container (it has locked " + file + ")"));
+    }
+
+    private String inUseBy(String holder) {
+        return "the data directory " + data + " is in use by " + holder;
+    }
+
+    /// Prepares the directory for this agent, after a successful [#claim].
+    void takeOver() {
         keepsReadiness = isSame(data, configured)
                 || (Files.isDirectory(configured) && lock(configured, false).isEmpty());
         if (keepsReadiness) {
             forgetReadiness(configured);
         }
         foreignOwner(data, plan.identity()).ifPresent(problem -> log.warn(problem.line()));
-        settleRecovery(data);
-        markNewServer(data);
+        settleRecovery();
+        markNewServer();
     }
 
     /// Whether this launcher writes what health checks look at. They look into the configured directory, wherever
@@ -104,7 +133,7 @@ final class DataDirectory implements AutoCloseable {
 
     /// An agent without a lock: started in exec mode or without a launcher, or left by one that was killed. Looked
     /// for only where there is a node id, which an agent writes first.
-    private Optional<String> runningAgent(Path data) {
+    private Optional<String> runningAgent() {
         if (Files.notExists(data.resolve("node-id"))) {
             return Optional.empty();
         }
@@ -125,7 +154,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /// A quorum recovery that a kill cut off is settled before Consul looks at its files.
-    private void settleRecovery(Path data) {
+    private void settleRecovery() {
         // What can't be seen isn't absent, but a launcher that may not look into the directory never wrote there.
         if (!Files.isExecutable(data)) {
             return;
@@ -145,7 +174,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /// Keeps what the plan found, so that a restart of the server in its first minutes doesn't forget it.
-    private void markNewServer(Path data) {
+    private void markNewServer() {
         Sourced<String> since = plan.identity().nodeMeta().get(AgentSelf.EMPTY_SINCE);
         if (since != null) {
             try {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// `run ARGS…`, from the container's arguments to the running command: plan, set up, then become the command or
-/// supervise it. Also `decide`, by which the starter script asks what to become, and the build's `train`.
+/// supervise it. Also the starter script's `decide` and `await-data`, and the build's `train`.
 final class RunCommand implements Subcommand {
 
     /// Variables that the starter script keeps from the JVM. It passes the user's values on with a prefix before the
@@ -25,6 +25,9 @@ final class RunCommand implements Subcommand {
 
     /// The init that the starter script put in front.
     private static final String STARTER_INIT = "CONSUL_LAUNCHER_INIT";
+
+    /// Exit code by which `decide` tells the starter script to run `await-data`, and then to ask again (EX_TEMPFAIL).
+    private static final int DATA_IN_USE = 75;
 
     private final LauncherContext context;
     private final Environment environment;
@@ -47,8 +50,22 @@ final class RunCommand implements Subcommand {
     int handOver(List<String> arguments) {
         LaunchPlan plan = new LaunchPlanner(context).plan(arguments);
         try (DataDirectory data = new DataDirectory(plan, context)) {
+            prepare(plan);
+            if (data.claim().isPresent()) {
+                return DATA_IN_USE;
+            }
             setUp(plan, data);
             return context.become(plan.execution(), arguments.size());
+        }
+    }
+
+    /// Waits until the agent's data directory is free. A command of its own, because the starter script can't act on
+    /// a stop signal while it reads the answer of `decide`.
+    int awaitData(List<String> arguments) {
+        LaunchPlan plan = new LaunchPlanner(context).plan(arguments);
+        try (DataDirectory data = new DataDirectory(plan, context)) {
+            waitFor(data);
+            return 0;
         }
     }
 
@@ -59,16 +76,29 @@ final class RunCommand implements Subcommand {
         return code == 0 ? supervise(arguments, false) : code;
     }
 
+    /// Plans anew after a wait, since the plan depends on files that the old task may have changed meanwhile.
     private int supervise(List<String> arguments, boolean watched) {
-        LaunchPlan plan = new LaunchPlanner(context).plan(arguments);
-        checkArguments(plan);
-        try (DataDirectory data = new DataDirectory(plan, context)) {
-            setUp(plan, data);
-            SupervisorListener unwatched = new SupervisorListener() {};
-            SupervisorListener watch =
-                    plan.role().isPresent() ? AgentWatchFactory.watch(plan, data.keepsReadiness(), context) : unwatched;
-            return start(plan, watched ? watch : unwatched);
+        while (true) {
+            LaunchPlan plan = new LaunchPlanner(context).plan(arguments);
+            checkArguments(plan);
+            try (DataDirectory data = new DataDirectory(plan, context)) {
+                prepare(plan);
+                if (data.claim().isPresent()) {
+                    waitFor(data);
+                    continue;
+                }
+                setUp(plan, data);
+                SupervisorListener unwatched = new SupervisorListener() {};
+                SupervisorListener watch = plan.role().isPresent()
+                        ? AgentWatchFactory.watch(plan, data.keepsReadiness(), context)
+                        : unwatched;
+                return start(plan, watched ? watch : unwatched);
+            }
         }
+    }
+
+    private void waitFor(DataDirectory data) {
+        new DataDirectoryWait(context.settings().container().dataDirectoryWait(), log).untilFree(data);
     }
 
     /// Rule 18: a child would get another argument than the one that Java couldn't read.
@@ -81,17 +111,21 @@ final class RunCommand implements Subcommand {
         }
     }
 
-    /// Makes the plan's changes. The directories come first, since only one that exists can be locked.
-    private void setUp(LaunchPlan plan, DataDirectory data) {
+    /// Checks the program and creates missing directories, since only one that exists can be locked.
+    private void prepare(LaunchPlan plan) {
         checkProgram(plan.program().getFirst());
+        plan.steps().stream()
+                .filter(step -> step.action() == Action.CREATE_DIRECTORY)
+                .forEach(this::make);
+    }
+
+    /// Logs the plan and makes its other changes.
+    private void setUp(LaunchPlan plan, DataDirectory data) {
         if (plan.startsAgent()) {
             log(plan);
         } else {
             plan.warnings().forEach(log::warn);
         }
-        plan.steps().stream()
-                .filter(step -> step.action() == Action.CREATE_DIRECTORY)
-                .forEach(this::make);
         if (plan.keepsData()) {
             data.takeOver();
         }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /// @param localConfig JSON; may hold secrets
 /// @param user a number or a name, as `group`
 /// @param stopTimeout how long Consul has to end after a stop signal before it is killed
+/// @param dataDirectoryWait how long an agent waits for a data directory that another one uses
 public record ContainerSettings(
         Optional<String> bind,
         Optional<String> bindInterface,
@@ -25,7 +26,8 @@ public record ContainerSettings(
         Optional<String> group,
         boolean allowsPrivilegedPorts,
         Mode mode,
-        Duration stopTimeout) {
+        Duration stopTimeout,
+        Duration dataDirectoryWait) {
 
     /// How an agent is run; every other command is always exec'd.
     public enum Mode {
@@ -41,6 +43,10 @@ public record ContainerSettings(
     /// Below the 30 s that ECS gives a container by default (`stopTimeout`).
     private static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(25);
 
+    /// Covers an ECS deployment: the new task's first health checks, the 300 s for which a load balancer drains the old
+    /// task by default, and a `stopTimeout` of 120 s.
+    private static final Duration DEFAULT_DATA_DIRECTORY_WAIT = Duration.ofMinutes(10);
+
     /// Reads the variables; what is wrong goes to `problems`, with a usable value in its place.
     public static ContainerSettings from(Environment environment, Consumer<Problem> problems) {
         Stream.of("CONSUL_BIND", "CONSUL_CLIENT", "CONSUL_DATA_DIR", "CONSUL_CONFIG_DIR")
@@ -54,6 +60,11 @@ public record ContainerSettings(
                 "give seconds, such as 25s, fewer than the container has",
                 // It has no effect on a command that has taken the launcher's place.
                 mode == Mode.EXEC ? _ -> {} : problems);
+        Optional<Duration> dataDirectoryWait = environment.read(
+                "CONSUL_DATA_DIR_WAIT",
+                value -> Durations.parse(Environment.word(value)),
+                "give a time such as 10m, or 0 for no wait",
+                problems);
         return new ContainerSettings(
                 environment.get("CONSUL_BIND"),
                 environment.get("CONSUL_BIND_INTERFACE"),
@@ -67,7 +78,8 @@ public record ContainerSettings(
                 environment.get("CONSUL_GID"),
                 environment.isSet("CONSUL_ALLOW_PRIVILEGED_PORTS"),
                 mode,
-                stopTimeout.orElse(DEFAULT_STOP_TIMEOUT));
+                stopTimeout.orElse(DEFAULT_STOP_TIMEOUT),
+                dataDirectoryWait.orElse(DEFAULT_DATA_DIRECTORY_WAIT));
     }
 
     private static Sourced<Path> directory(Environment environment, String name, String otherwise) {

@@ -229,6 +229,7 @@ final class DirectoriesProcessIT extends WithScenario {
     @Test
     @DisplayName("D4: a data directory that a launcher holds is refused before anything is changed, until it is killed")
     void refusesADirectoryThatAnotherLauncherHolds() throws IOException {
+        scenario.with("CONSUL_DATA_DIR_WAIT", "0");
         scenario.with("CONSUL_ENCRYPT", "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=");
         try (SignalledAgent first = new SignalledAgent(scenario, "agent")) {
             scenario.without("CONSUL_ENCRYPT").programs().does("consul", "exit 0\n");
@@ -275,6 +276,7 @@ final class DirectoriesProcessIT extends WithScenario {
     @Test
     @DisplayName("D4: an agent that runs without a launcher holds its data directory too")
     void refusesADirectoryThatARunningAgentHas() throws IOException {
+        scenario.with("CONSUL_DATA_DIR_WAIT", "0");
         Files.writeString(scenario.data().resolve("node-id"), "0");
         Files.writeString(scenario.work().resolve("agent"), "echo runs; sleep 60 & wait\n");
         // In the place of Consul: a process with its name and arguments.

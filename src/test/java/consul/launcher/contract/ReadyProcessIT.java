@@ -47,6 +47,24 @@ final class ReadyProcessIT extends WithScenario {
         assertEquals(new Running.Finished(0, "", ""), ready("ready"));
     }
 
+    /// The UBI variant of the official image has none.
+    @Test
+    void takesTheAnswerWithoutFind() throws IOException {
+        keepAnswer("127.0.0.1:1\n", 0);
+        scenario.withoutProgram("find");
+
+        assertEquals(new Running.Finished(0, "", ""), ready("ready"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://u:PW@127.0.0.1:1, http://***@127.0.0.1:1", "127.0.0.1:1/?token=PW, 127.0.0.1:1/?***"})
+    void takesTheAnswerThatIsKeptWithAMaskedAddress(String address, String kept) throws IOException {
+        keepAnswer(kept + "\n", 0);
+        scenario.with("CONSUL_HTTP_ADDR", address);
+
+        assertEquals(new Running.Finished(0, "", ""), ready("ready"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "'127.0.0.1:8500\n', 0, ready, the answer is about another agent",
@@ -68,7 +86,7 @@ final class ReadyProcessIT extends WithScenario {
         scenario.with("CONSUL_DATA_DIR", "");
         assertAsked("in a directory without a name", ready("ready"));
 
-        scenario.with("CONSUL_DATA_DIR", scenario.data().toString()).withoutProgram("find");
+        scenario.with("CONSUL_DATA_DIR", scenario.data().toString()).withoutProgram("date");
         assertAsked("its age can't be told", ready("ready"));
     }
 

@@ -1,0 +1,104 @@
+package consul.launcher.contract;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A new task that starts while the old one still runs on the same data and configuration directories.
+final class SharedVolumeProcessIT extends WithScenario {
+
+    private static final String WAITING = ": waiting up to ";
+
+    @AutoClose
+    private final Scenario next = new Scenario()
+            .with("CONSUL_DATA_DIR", scenario.data().toString())
+            .with("CONSUL_CONFIG_DIR", scenario.config().toString())
+            .with("CONSUL_LOCAL_CONFIG", "{\"log_level\": \"warn\"}");
+
+    static void awaitWaiting(Running task) {
+        Eventually.until(() -> "the wait of " + task, () -> {
+            String log = task.stderrSoFar();
+            return log.contains(WAITING) || log.contains("launcher: starting ") || !task.isAlive();
+        });
+        assertTrue(task.stderrSoFar().contains(WAITING), task::toString);
+    }
+
+    private SignalledAgent oldTask() {
+        scenario.with("CONSUL_ACL_AGENT_TOKEN", "old").with("CONSUL_HTTP_ADDR", "127.0.0.1:1");
+        return new SignalledAgent(scenario, "agent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"supervise", "exec"})
+    void waitsWithoutAChangeAndThenPlansAnew(String mode) throws IOException {
+        next.with("CONSUL_LAUNCHER_MODE", mode);
+        try (SignalledAgent old = oldTask()) {
+            List<String> before = scenario.tree();
+            try (Running task = next.start("agent", "-node", "a b")) {
+                awaitWaiting(task);
+                assertEquals(before, scenario.tree());
+                assertEquals(List.of(), next.programs().calls("consul"));
+
+                Files.writeString(scenario.config().resolve("late.json"), "{\"client_addr\": \"127.0.0.1\"}");
+                old.ends();
+
+                String log = task.await().exits(0).stderr();
+                assertEquals(1, log.lines().filter(it -> it.contains(WAITING)).count(), log);
+                List<String> argv = next.programs().calls("consul").getFirst().arguments();
+                assertFalse(argv.contains("-client=0.0.0.0"), log);
+                assertEquals("a b", argv.getLast());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"supervise", "exec"})
+    void givesUpWhenItsTimeIsOver(String mode) {
+        next.with("CONSUL_LAUNCHER_MODE", mode).with("CONSUL_DATA_DIR_WAIT", "1s");
+        try (SignalledAgent _ = oldTask()) {
+            next.refuses(1, "agent").assertTells(WAITING + "1 s").assertOneError("is in use by another launcher");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"supervise, TERM, 143", "exec, TERM, 143", "exec, INT, 130"})
+    void endsAtAStopSignal(String mode, String signal, int exitCode) {
+        next.with("CONSUL_LAUNCHER_MODE", mode);
+        try (SignalledAgent _ = oldTask();
+                Running task = next.start("agent")) {
+            awaitWaiting(task);
+            List<ProcessHandle> children =
+                    ProcessHandle.of(task.pid()).orElseThrow().descendants().toList();
+
+            task.signal(signal);
+
+            task.await().exits(exitCode);
+            Eventually.until("the end of " + children, () -> children.stream().noneMatch(ProcessHandle::isAlive));
+        }
+    }
+
+    @NeedsRoot
+    @ParameterizedTest
+    @CsvSource({"supervise, none", "exec, none", "exec, dumb-init"})
+    void endsAtAStopOfItsContainer(String mode, String init) {
+        next.with("CONSUL_LAUNCHER_MODE", mode).asInit(init);
+        try (SignalledAgent _ = oldTask();
+                Running task = next.start("agent")) {
+            awaitWaiting(task);
+
+            Scenario.signalInit(task, "TERM");
+
+            task.await().exits(143);
+        }
+    }
+}
