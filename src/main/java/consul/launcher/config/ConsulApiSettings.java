@@ -94,13 +94,23 @@ public record ConsulApiSettings(
         return new ConsulApiSettings(
                 environment.read(
                         ADDRESS,
-                        value -> parse(value, https),
+                        value -> parse(withoutUserAndQuery(value), https),
                         "give host:port, http://host:port, https://host:port or unix:///path/of/socket",
                         problems),
                 https,
                 tls,
                 SecretFiles.value(environment, TOKEN, problems),
                 hasToken ? Optional.empty() : file(environment, TOKEN_FILE));
+    }
+
+    /// An address without `user:password@` and `?query`. The agent's API needs neither, so they don't end a start.
+    static String withoutUserAndQuery(String address) {
+        if (address.startsWith(UNIX)) {
+            return address;
+        }
+        String withoutUser = address.replaceFirst("^(https?://)?[^/?]*@", "$1");
+        // A further @ may end a password with a question mark in it. Such an address stays whole, and is refused.
+        return withoutUser.contains("@") ? address : withoutUser.replaceFirst("\\?.*", "");
     }
 
     private static Optional<Path> file(Environment environment, String name) {

@@ -76,10 +76,10 @@ public final class SecretSettings {
 
     private static boolean isUsable(String key, String value, String variable, Consumer<Problem> problems) {
         if (!key.equals(GOSSIP_KEY)) {
-            boolean isToken = !value.startsWith("{") && value.indexOf(' ') < 0;
+            boolean isToken = !value.startsWith("{");
             if (!isToken) {
                 problems.accept(new Problem(
-                        variable + " holds no ACL token, but a text with blanks or JSON",
+                        variable + " holds no ACL token, but JSON",
                         "give the token's SecretID alone; of a secret in JSON, name its key in valueFrom"));
             }
             return isToken;

@@ -17,8 +17,9 @@ public final class VariableNames {
     private static final List<String> CONSULS = List.of("""
             ACL_AGENT_TOKEN ACL_AGENT_TOKEN_FILE ACL_DEFAULT_TOKEN ACL_DEFAULT_TOKEN_FILE ACL_REPLICATION_TOKEN
             ACL_REPLICATION_TOKEN_FILE ALLOW_PRIVILEGED_PORTS AUTOSCALING_GROUP BIND BIND_INTERFACE CACERT CAPATH
-            CLIENT CLIENT_CERT CLIENT_INTERFACE CLIENT_KEY CONFIG_DIR DATA_DIR DISABLE_PERM_MGMT ENCRYPT
-            ENCRYPT_FILE GID HTTP_ADDR HTTP_SSL HTTP_SSL_VERIFY HTTP_TOKEN HTTP_TOKEN_FILE LAUNCHER_MODE LAUNCH_HOOK
+            CLIENT CLIENT_CERT CLIENT_INTERFACE CLIENT_KEY CONFIG_DIR DATA_DIR DATA_DIR_WAIT DISABLE_PERM_MGMT ENCRYPT
+            ENCRYPT_FILE GID HTTP_ADDR HTTP_SSL HTTP_SSL_VERIFY HTTP_TOKEN HTTP_TOKEN_FILE
+            LAUNCHER_JVM_OPTIONS LAUNCHER_MODE LAUNCH_HOOK
             LEAVE LOCAL_CONFIG METADATA QUORUM_RECOVERY QUORUM_RECOVERY_CONFIRM QUORUM_RECOVERY_MAX_LOSS RETRY_JOIN
             SERVER SNAPSHOT_INTERVAL SNAPSHOT_RESTORE SNAPSHOT_RETAIN SNAPSHOT_URL STOP_TIMEOUT TERMINATION_HOOK
             TLS_SERVER_NAME UI UID""".split("\\s+"));
@@ -41,15 +42,17 @@ public final class VariableNames {
     }
 
     /// A warning for each variable whose name is close to one of the launcher's that isn't set, and for each of the
-    /// launcher's whose value has quotes around it, as a file for Docker's `--env-file` passes them on.
+    /// launcher's whose value has quotes around it, as a file for Docker's `--env-file` passes them on. Also
+    /// those of [IgnoredSettings].
     public static List<String> warnings(Environment environment) {
         List<String> known = known();
-        return environment.variables().keySet().stream()
+        Stream<String> mistyped = environment.variables().keySet().stream()
                 .flatMap(name -> (known.contains(name)
                                 ? quoted(environment, name).or(() -> unexpanded(environment, name))
                                 : misspelt(environment, name))
                         .stream())
-                .sorted()
+                .sorted();
+        return Stream.concat(mistyped, IgnoredSettings.warnings(environment).stream())
                 .toList();
     }
 

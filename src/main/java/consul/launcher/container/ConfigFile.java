@@ -35,7 +35,9 @@ public final class ConfigFile {
     public static boolean isOwn(Path file) {
         try {
             Instant modified = Files.getLastModifiedTime(file).toInstant();
-            return modified.get(ChronoField.MICRO_OF_SECOND) == checksum(Files.readAllBytes(file));
+            byte[] content = Files.readAllBytes(file);
+            return modified.get(ChronoField.MICRO_OF_SECOND) == checksum(content)
+                    || LegacyMarker.matches(file, content);
         } catch (IOException e) {
             return false;
         }
@@ -71,6 +73,12 @@ public final class ConfigFile {
         } finally {
             Files.deleteIfExists(temporary);
         }
+        LegacyMarker.remove(file);
+    }
+
+    static void remove(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        LegacyMarker.remove(file);
     }
 
     /// With a line break at its end, as the script writes it.

@@ -78,7 +78,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
 
     /// @param why what the file is
     static SetupStep remove(Path file, String why) {
-        return new SetupStep(Action.REMOVE, file, ", " + why, false, "remove " + file, _ -> Files.deleteIfExists(file));
+        return new SetupStep(Action.REMOVE, file, ", " + why, false, "remove " + file, _ -> ConfigFile.remove(file));
     }
 
     /// @param mode 0640, or 0644 where the file can't be given to Consul's user

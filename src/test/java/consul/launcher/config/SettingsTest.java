@@ -190,9 +190,9 @@ final class SettingsTest {
             TAG_KEY=a;TAG_VALUE=b;AWS_DEFAULT_REGION=Ireland | AWS_DEFAULT_REGION is 'Ireland': set it to a region such as eu-west-1; one that isn't AWS's own needs AWS_ENDPOINT_URL_EC2
             AWS_EC2_METADATA_SERVICE_ENDPOINT=http://u:PW@h | AWS_EC2_METADATA_SERVICE_ENDPOINT is 'http://***@h': set it to a URL such as http://169.254.169.254, or unset it
             AWS_ENDPOINT_URL_EC2=https://u:PW@h;AWS_ENDPOINT_URL=http://h | AWS_ENDPOINT_URL_EC2 is 'https://***@h': set it to a URL such as https://ec2.eu-central-1.amazonaws.com, or unset it
-            CONSUL_HTTP_ADDR=http://u:PW@h:1 | CONSUL_HTTP_ADDR is 'http://***@h:1': give host:port, http://host:port, https://host:port or unix:///path/of/socket
-            CONSUL_HTTP_ADDR=u:PW@h:1 | CONSUL_HTTP_ADDR is '***@h:1': give host:port, http://host:port, https://host:port or unix:///path/of/socket
-            CONSUL_HTTP_ADDR=http://h:1/p?token=PW | CONSUL_HTTP_ADDR is 'http://h:1/p?***': give host:port, http://host:port, https://host:port or unix:///path/of/socket
+            CONSUL_HTTP_ADDR=ftp://u:PW@h:1 | CONSUL_HTTP_ADDR is 'ftp://***@h:1': give host:port, http://host:port, https://host:port or unix:///path/of/socket
+            CONSUL_HTTP_ADDR=u:PW@h:0 | CONSUL_HTTP_ADDR is '***@h:0': give host:port, http://host:port, https://host:port or unix:///path/of/socket
+            CONSUL_HTTP_ADDR=http://h:0/p?token=PW | CONSUL_HTTP_ADDR is 'http://h:0/p?***': give host:port, http://host:port, https://host:port or unix:///path/of/socket
             CONSUL_HTTP_TOKEN=a~b | CONSUL_HTTP_TOKEN has a character at position 2 that is not printable ASCII: give the secret alone, in one line
             CONSUL_HTTP_TOKEN=tökén | CONSUL_HTTP_TOKEN has a character at position 2 that is not printable ASCII: give the secret alone, in one line
             """)
