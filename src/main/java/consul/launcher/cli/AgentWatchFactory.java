@@ -10,6 +10,7 @@ import consul.launcher.config.Log;
 import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
+import consul.launcher.config.UrlMasker;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.ec2.AutoScalingClient;
@@ -74,7 +75,9 @@ final class AgentWatchFactory implements AgentWatch.Dependencies {
         ReadyFile readyFile = keepsReadiness
                 ? new ReadyFile(
                         settings.container().dataDirectory().value(),
-                        settings.environment().get(ConsulApiSettings.ADDRESS).orElse(""),
+                        UrlMasker.of(settings.environment()
+                                .get(ConsulApiSettings.ADDRESS)
+                                .orElse("")),
                         context.clock())
                 : ReadyFile.none();
         return new AgentWatch(

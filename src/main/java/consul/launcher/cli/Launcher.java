@@ -62,6 +62,7 @@ final class Launcher {
         return switch (name) {
             case "run" -> new RunCommand(context);
             case "decide" -> new RunCommand(context)::handOver;
+            case "await-data" -> new RunCommand(context)::awaitData;
             case "train" -> new RunCommand(context)::train;
             case "plan" -> new PlanCommand(context);
             case "ready" -> new ReadyCommand(context);

@@ -101,7 +101,7 @@ final class OwnAgentConsulIT {
     /// D4: no process holds the launcher's lock where Consul has taken its place.
     @Test
     void isNotStartedTwiceInExecMode() {
-        LocalAgent server = form(Map.of("CONSUL_LAUNCHER_MODE", "exec"));
+        LocalAgent server = form(Map.of("CONSUL_LAUNCHER_MODE", "exec", "CONSUL_DATA_DIR_WAIT", "0"));
 
         Running.Finished second = cluster.ask(server, "run", "agent", "-server").exits(1);
 
