@@ -53,6 +53,9 @@
         <it.parallelism>3</it.parallelism>
         <!-- Tests call libc through the foreign function API, as the launcher does. -->
         <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
+        <test.metadata>http://127.0.0.1:1</test.metadata>
+        <!-- Where the build is an ECS task, these lead the AWS SDK to its role. -->
+        <test.hidden>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI,AWS_CONTAINER_CREDENTIALS_FULL_URI</test.hidden>
 
         <!-- Checks -->
         <error-prone.version>2.52.0</error-prone.version>
@@ -316,7 +319,12 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${surefire.version}</version>
                 <configuration>
-                    <argLine>${test.jvm}</argLine>
+                    <argLine>${test.jvm} -Djdk.net.hosts.file=src/test/resources/hosts</argLine>
+                    <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
+                    <environmentVariables>
+                        <!-- The AWS SDK reads this from the process. Nothing listens there. -->
+                        <AWS_EC2_METADATA_SERVICE_ENDPOINT>${test.metadata}</AWS_EC2_METADATA_SERVICE_ENDPOINT>
+                    </environmentVariables>
                     <!-- Some tests change what belongs to the whole JVM: each class has one for itself, for its time. -->
                     <forkCount>2</forkCount>
                     <trimStackTrace>false</trimStackTrace>
@@ -457,7 +465,10 @@
                     <systemPropertyVariables>
                         <launcher.directory>${launcher.directory}</launcher.directory>
                     </systemPropertyVariables>
+                    <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
                     <environmentVariables>
+                        <!-- The AWS SDK reads this from the process. Nothing listens there. -->
+                        <AWS_EC2_METADATA_SERVICE_ENDPOINT>${test.metadata}</AWS_EC2_METADATA_SERVICE_ENDPOINT>
                         <!-- Its cleaning-up container needs an image that can't be pulled everywhere; tests stop what they start. -->
                         <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
                         <!-- Where the build itself runs in a container, Testcontainers would look for the engine elsewhere. -->

@@ -37,9 +37,9 @@ tear_down_ec2() {
 }
 
 # Runs a command as on a server's instance, with "NAME=value" arguments before it added to its environment. The caller's
-# own environment, which may hold settings of Consul and of AWS, stays out.
+# own environment, which may hold settings of Consul and of AWS, stays out. A proxy that isn't there keeps it from AWS's APIs.
 on_ec2() {
-    env -i PATH="$scratch/bin:$PATH" HOME="$scratch" LANG=C.UTF-8 \
+    env -i PATH="$scratch/bin:$PATH" HOME="$scratch" LANG=C.UTF-8 HTTPS_PROXY=http://127.0.0.1:1 \
         AWS_EC2_METADATA_SERVICE_ENDPOINT="http://127.0.0.1:$(<"$scratch/port")" AWS_METADATA_SERVICE_TIMEOUT=60 \
         CONSUL_DATA_DIR="$scratch/data" CONSUL_CONFIG_DIR="$scratch/config" CONSUL_DISABLE_PERM_MGMT=1 \
         CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 TAG_KEY=consul TAG_VALUE=servers \

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Recorder;
 import consul.launcher.testkit.Recorder.Call;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /// One start of the real launcher in surroundings of its own: directories, a PATH with recorders for `consul`,
 /// `su-exec` and `setcap` and nothing else that the launcher could mistake for them, an environment of exactly the
-/// given variables (no metadata service is ever asked: `CONSUL_METADATA=none`), and, as root, a mount namespace whose
+/// given variables (`CONSUL_METADATA=none` at first) and those of [AwsIsolation], and, as root, a mount namespace whose
 /// `/etc/passwd` has the user and group `consul` of the official image.
 ///
 /// The launcher is `target/launcher/docker-entrypoint.sh`, or what the system property `launcher.command` says.
@@ -373,7 +374,7 @@ final class Scenario implements AutoCloseable {
         head.append("exec env --default-signal ");
         wrappers.forEach(wrapper -> head.append(wrapper).append(' '));
         head.append("setsid env -i");
-        variables.forEach((name, value) -> head.append(' ').append(quoted(name + "=" + value)));
+        environment().forEach((name, value) -> head.append(' ').append(quoted(name + "=" + value)));
         callers.forEach(caller -> head.append(' ').append(quoted(caller)));
         head.append(replaced ? "" : " \"$launcher\"");
         ByteArrayOutputStream script = new ByteArrayOutputStream();
@@ -387,6 +388,14 @@ final class Scenario implements AutoCloseable {
         return script.toByteArray();
     }
 
+    /// The scenario's own network has no way out, so there a variable may name any host.
+    private Map<String, String> environment() {
+        if (ownNetwork && NeedsRoot.Condition.isRoot()) {
+            return AwsIsolation.withDefaults(variables);
+        }
+        return AwsIsolation.environment(variables);
+    }
+
     private static String quoted(Object word) {
         return "'" + word.toString().replace("'", "'\\''") + "'";
     }
@@ -397,7 +406,7 @@ final class Scenario implements AutoCloseable {
     }
 
     private static Path launcher() {
-        Path launcher = Path.of(System.getProperty("launcher.command", "target/launcher/docker-entrypoint.sh"))
+        Path launcher = Path.of(System.getProperty("launcher.command", Command.LAUNCHER + "/docker-entrypoint.sh"))
                 .toAbsolutePath();
         assertTrue(Files.isExecutable(launcher), "no launcher at " + launcher + ": build it first (mvn package)");
         return launcher;

@@ -29,6 +29,7 @@ final class AwsStatementsProcessIT {
                         members.getFirst(),
                         "documentation",
                         members.subList(1, members.size()))
+                .allowingDownloads()
                 .run(PATIENCE)
                 .exits(0);
         JsonNode texts = new ObjectMapper().readTree(finished.stdout());

@@ -15,6 +15,7 @@ final class ComposeContainerIT {
     @Test
     void formsAClusterWhoseApplicationsFindEachOther() {
         Command.of("bin/compose-test")
+                .allowingDownloads()
                 .with("IMAGE", Images.LAUNCHER)
                 .with("MOCK_IMAGE", Images.MOCK)
                 .run(PATIENCE)

@@ -45,8 +45,7 @@ final class ContractContainerIT {
                 imageWithTests(classes),
                 Launched.host(host -> host.withCapAdd(Capability.SYS_ADMIN, Capability.NET_ADMIN)
                         .withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"))
-                        .withInit(true)
-                        .withNetworkMode("none")),
+                        .withInit(true)),
                 "execute",
                 "--disable-banner",
                 "--disable-ansi-colors",
@@ -78,6 +77,7 @@ final class ContractContainerIT {
         ImageFromDockerfile image = new ImageFromDockerfile(Images.LAUNCHER + "-contract", false)
                 .withFileFromPath("Dockerfile", Path.of("src/test/image/Dockerfile"))
                 .withFileFromPath("classes", classes)
+                .withBuildImageCmdModifier(command -> command.withNetworkMode(Launched.NO_NETWORK))
                 .withBuildArg("IMAGE", Images.LAUNCHER)
                 .withBuildArg("JDK_IMAGE", Images.baseOf(Images.MOCK));
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))

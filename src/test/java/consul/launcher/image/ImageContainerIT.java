@@ -70,7 +70,10 @@ final class ImageContainerIT {
     /// Every file, with mode and owner, as the engine tells them: not every image has programs for that.
     private static Map<String, String> files(String image) {
         DockerClient docker = DockerClientFactory.lazyClient();
-        String container = docker.createContainerCmd(image).exec().getId();
+        String container = docker.createContainerCmd(image)
+                .withNetworkDisabled(true)
+                .exec()
+                .getId();
         Map<String, String> files = new TreeMap<>();
         try (TarArchiveInputStream archive = new TarArchiveInputStream(
                 docker.copyArchiveFromContainerCmd(container, "/").exec())) {
@@ -90,7 +93,7 @@ final class ImageContainerIT {
         return files;
     }
 
-    /// The mode "on" ends a JVM whose cache is refused, for another JVM option for example. A1: asked for machine
+    /// The mode "on" ends a JVM whose cache is refused, for another JVM option for example. Asked for machine
     /// code in the cache, the JVM says that there is none.
     @Test
     void hasAnAotCacheWithoutMachineCodeThatTheJvmTakes() {

@@ -75,7 +75,8 @@ final class JibContainerIT {
 
     /// From Debian's package. Elsewhere it may be missing, but not where everything is to be tested.
     private static String registry() {
-        Running.Finished found = Command.of("bin/lib/registry").run(PATIENCE);
+        Running.Finished found =
+                Command.of("bin/lib/registry").allowingDownloads().run(PATIENCE);
         Assumptions.assumeTrue(found.exitCode() == 0 || "true".equals(System.getenv("CI")), found.stderr());
         return found.exits(0).stdout().strip();
     }
@@ -113,12 +114,13 @@ final class JibContainerIT {
                         "-Dimage.base=" + base,
                         "-Dimage.name=" + made)
                 .in(copy)
+                .allowingDownloads()
                 .with("DOCKER_HOST", "unix:///nowhere.sock")
                 .run(PATIENCE)
                 .exits(0);
     }
 
     private static String run(Object... command) {
-        return Command.of(command).run(PATIENCE).exits(0).stdout();
+        return Command.of(command).allowingDownloads().run(PATIENCE).exits(0).stdout();
     }
 }

@@ -21,11 +21,15 @@ import org.testcontainers.utility.DockerImageName;
 
 /// A started container, whatever became of it: that it ended at once is a result too. Closing it removes it with its
 /// anonymous volumes.
+///
+/// It has loopback only. On Docker's bridge an agent would reach the metadata service of an EC2 build machine.
 final class Launched implements AutoCloseable {
 
     /// How long a test waits for a container at most: far beyond what any needs, so that a slow machine fails no
     /// test.
     static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    static final String NO_NETWORK = "none";
 
     private final GenericContainer<?> container;
 
@@ -39,12 +43,19 @@ final class Launched implements AutoCloseable {
         GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image))
                 .withStartupCheckStrategy(new Started())
                 .withStartupAttempts(1)
-                .withCreateContainerCmdModifier(settings);
+                .withNetworkMode(NO_NETWORK)
+                .withCreateContainerCmdModifier(settings.andThen(host(Launched::requireNoNetwork)));
         if (arguments.length > 0) {
             container.withCommand(arguments);
         }
         container.start();
         return new Launched(container);
+    }
+
+    private static void requireNoNetwork(HostConfig host) {
+        if (!NO_NETWORK.equals(host.getNetworkMode())) {
+            throw new AssertionError("a container could reach AWS by the network " + host.getNetworkMode());
+        }
     }
 
     /// Runs an image to its end.

@@ -31,8 +31,7 @@ final class RefusalContainerIT {
                 refusal(
                         "no metadata service",
                         69,
-                        Launched.host(host -> host.withNetworkMode("none"))
-                                .andThen(command -> command.withCmd("agent", "-server", "-bootstrap-expect=1")),
+                        command -> command.withCmd("agent", "-server", "-bootstrap-expect=1"),
                         "can't find out who this instance is",
                         "CONSUL_METADATA=none"),
                 refusal(

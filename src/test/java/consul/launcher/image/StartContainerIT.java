@@ -189,7 +189,7 @@ final class StartContainerIT {
     private static String build(String name, String instructions) {
         return new ImageFromDockerfile(Images.LAUNCHER + "-" + name, false)
                 .withFileFromString("Dockerfile", "FROM " + Images.LAUNCHER + "\nUSER root\n" + instructions)
-                .withBuildImageCmdModifier(command -> command.withNetworkMode("none"))
+                .withBuildImageCmdModifier(command -> command.withNetworkMode(Launched.NO_NETWORK))
                 .get();
     }
 }

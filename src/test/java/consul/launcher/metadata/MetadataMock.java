@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.MetadataSettings;
+import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.MockServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -115,6 +116,10 @@ final class MetadataMock implements AutoCloseable {
         Map<String, String> environment = new HashMap<>(Map.of("AWS_METADATA_SERVICE_TIMEOUT", "60"));
         for (int i = 0; i < variables.length; i += 2) {
             environment.put(variables[i], variables[i + 1]);
+        }
+        // An endpoint would hide the mode, whose tests read the settings and ask nobody.
+        if (!environment.containsKey(MetadataSettings.ENDPOINT_MODE)) {
+            environment.putIfAbsent(MetadataSettings.ENDPOINT, AwsIsolation.DEAD_END);
         }
         return MetadataSettings.from(new Environment(environment), problem -> {
             throw new AssertionError(problem.line());

@@ -7,17 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A command that is to be run, with this process's environment unless it is told otherwise.
+/// A command that is to be run, with this process's environment unless it is told otherwise. It inherits no
+/// setting of AWS and no proxy, and starts under [AwsIsolation].
 public final class Command {
 
     /// The directory with the launcher that this build made.
     public static final Path LAUNCHER =
             Path.of(System.getProperty("launcher.directory", "target/launcher")).toAbsolutePath();
 
+    private static final List<String> PROXY_VARIABLES =
+            List.of("HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY", "https_proxy", "http_proxy", "no_proxy");
+
     private final ProcessBuilder builder;
+    private boolean downloads;
 
     private Command(List<String> words) {
         builder = new ProcessBuilder(words);
+        without("AWS_", "ECS_");
+        builder.environment().keySet().removeAll(PROXY_VARIABLES);
     }
 
     /// @param words texts, paths, and lists or arrays of them
@@ -36,7 +43,7 @@ public final class Command {
     /// The launcher that this build made, with nothing of this process's own settings.
     public static Command launcher(Object... arguments) {
         return of(LAUNCHER.resolve("consul-launcher"), arguments)
-                .without("CONSUL_", "AWS_", "ECS_", "TAG_", "BOOTSTRAP_")
+                .without("CONSUL_", "TAG_", "BOOTSTRAP_")
                 .with("JAVA_HOME", System.getProperty("java.home"));
     }
 
@@ -79,8 +86,29 @@ public final class Command {
         return this;
     }
 
+    /// Gives it this machine's proxies, for a build tool that may fetch packages. Never for a launcher or Consul.
+    public Command allowingDownloads() {
+        downloads = true;
+        return this;
+    }
+
     public Running start() {
+        with(AwsIsolation.environment(builder.environment()));
+        if (downloads) {
+            inheritProxies();
+        }
         return Running.start(builder);
+    }
+
+    private void inheritProxies() {
+        for (String name : PROXY_VARIABLES) {
+            String value = System.getenv(name);
+            if (value == null) {
+                builder.environment().remove(name);
+            } else {
+                builder.environment().put(name, value);
+            }
+        }
     }
 
     /// Runs it to its end.
