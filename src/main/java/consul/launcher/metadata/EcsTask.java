@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// An ECS task as version 4 of its metadata describes it. Values that look wrong are left out.
 /// <https://docs.aws.amazon.com/AmazonECS/latest/developerguide/task-metadata-endpoint-v4-response.html>
 ///
-/// @param launchType `EC2`, `FARGATE`, `EXTERNAL` or one that came later
+/// @param launchType `EC2`, `FARGATE`, `EXTERNAL`, `MANAGED_INSTANCES` or one that came later
 /// @param address the task's own, only if it has a network interface of its own (awsvpc)
 record EcsTask(
         Optional<Sourced<String>> id,
@@ -29,9 +29,15 @@ record EcsTask(
     private static final Pattern ARN =
             Pattern.compile("arn:[^:]+:ecs:([^:]*):[^:]*:task/(?:[^/]+/)?(" + MetadataFormats.TASK_ID + ")");
 
-    /// Whether the task runs on an EC2 instance. ECS agents before 1.45 don't tell the launch type, and run there.
-    boolean isOnEc2() {
-        return !launchType.equals("FARGATE") && !isExternal();
+    /// Whether the task can ask the metadata service of an EC2 instance.
+    boolean hasInstanceMetadata() {
+        return switch (launchType) {
+            case "FARGATE", "EXTERNAL" -> false;
+            // A task with a network interface of its own doesn't reach the service there.
+            case "MANAGED_INSTANCES" -> networkMode != NetworkMode.AWSVPC;
+            // ECS agents before 1.45 don't tell the launch type, and run on EC2.
+            default -> true;
+        };
     }
 
     /// Whether it runs on a machine of the user's own: ECS Anywhere.

@@ -133,7 +133,7 @@ public final class IdentityResolver {
         task.id().ifPresent(id -> nodeMeta.put("ecs-task", id));
         task.region().ifPresent(region -> found.putIfAbsent(IdentityField.REGION, region));
 
-        boolean instanceToo = settings.mode() == Mode.AUTO && task.isOnEc2();
+        boolean instanceToo = settings.mode() == Mode.AUTO && task.hasInstanceMetadata();
         if (lacks(IdentityField.ADDRESS) && (networkMode == NetworkMode.AWSVPC || !instanceToo)) {
             found.put(IdentityField.ADDRESS, task.address().orElseThrow(() -> noAddressOfItsOwn(response, task)));
         }

@@ -76,7 +76,7 @@ final class EcsIdentityTest {
     // ---- what the launch type and the network mode mean
 
     /// In awsvpc mode a task has an address of its own; several tasks may share the instance, so the task's name can be
-    /// wanted (C1).
+    /// wanted.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             FARGATE  | awsvpc  | auto | NODE_NAME,ADDRESS,REGION      | task     | 10.0.2.61 |
@@ -92,6 +92,9 @@ final class EcsIdentityTest {
             EC2      | default | auto | NODE_NAME,ADDRESS             | instance | 10.0.1.23 | document
                      | host    | auto | NODE_NAME,ADDRESS             | instance | 10.0.1.23 | document
             EXTERNAL | host    | auto | NODE_NAME,REGION,NETWORK_MODE | task     |           |
+            MANAGED_INSTANCES | awsvpc | auto | NODE_NAME,ADDRESS,REGION      | task     | 10.0.2.61 |
+            MANAGED_INSTANCES | awsvpc | auto | NODE_NAME,TASK_NAME,NODE_META | task     |           |
+            MANAGED_INSTANCES | host   | auto | NODE_NAME,ADDRESS             | instance | 10.0.1.23 | document
             """)
     void takesNameAndAddressOfTheTaskOrOfItsInstance(
             String launchType, String mode, String metadata, String wanted, String name, String address, String ofEc2) {
@@ -150,7 +153,7 @@ final class EcsIdentityTest {
                 List.copyOf(identity.nodeMeta().keySet()));
     }
 
-    /// C1: `ECS_AWSVPC_BLOCK_IMDS` and the hop limit are no reason to fail.
+    /// `ECS_AWSVPC_BLOCK_IMDS` and the hop limit are no reason to fail.
     @ParameterizedTest
     @ValueSource(ints = {403, 500})
     void isTheTaskInAwsvpcModeThoughEc2RefusesAndAsksThatOnce(int status) {
