@@ -41,7 +41,7 @@ PRIMITIVES = {
 }
 # By the documentation of ecs.HealthCheck and ecs.ContainerDefinition.stopTimeout, whose models have no bounds.
 BOUNDS = {"interval": (5, 300), "timeout": (2, 60), "retries": (1, 10), "startPeriod": (0, 300)}
-LONGEST_STOP = 120
+LONGEST_STOP_ON_FARGATE = 120
 # ECS replaces a task that is unhealthy. Without a leader all agents are, and replacing them makes it worse: an election and
 # a quorum recovery must fit in.
 LEADERLESS = 300
@@ -379,8 +379,8 @@ def one_container(where, definition, container):
         if mount["sourceVolume"] not in volumes:
             mistakes.append(f"{where}: there is no volume {mount['sourceVolume']}")
     stop = container.get("stopTimeout", 30)
-    if stop > LONGEST_STOP:
-        mistakes.append(f"{where}: stopTimeout is {stop}, above {LONGEST_STOP}")
+    if "FARGATE" in definition.get("requiresCompatibilities", []) and stop > LONGEST_STOP_ON_FARGATE:
+        mistakes.append(f"{where}: stopTimeout is {stop}, above Fargate's limit of {LONGEST_STOP_ON_FARGATE}")
     check = container.get("healthCheck", {})
     for name, (least, most) in BOUNDS.items():
         if name in check and not least <= check[name] <= most:
