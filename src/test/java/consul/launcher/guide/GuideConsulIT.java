@@ -99,7 +99,7 @@ final class GuideConsulIT {
         LocalCluster.until("it again", () -> isInCatalog("kept"));
     }
 
-    /// C3: it joins sooner than gossip takes it for failed.
+    /// It joins sooner than gossip takes it for failed.
     @Test
     void letsAClientThatWasKilledAndLostItsDataRegisterAgainAtOnce() throws IOException {
         register("lost", "");

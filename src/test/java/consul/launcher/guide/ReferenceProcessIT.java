@@ -50,7 +50,7 @@ final class ReferenceProcessIT {
     }
 
     @Test
-    @DisplayName("F3: the command for a checkout works as it is written")
+    @DisplayName("the command for a checkout works as it is written")
     void planWorksInACheckoutAsThePageWritesIt() throws IOException {
         List<String> page = Files.readAllLines(REFERENCE);
         int last = page.indexOf("    bin/consul-launcher plan agent -server");
