@@ -8,6 +8,7 @@ import consul.launcher.container.CommandRunner;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentitySource;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.RecordedLog;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ final class CommandLine {
 
     LauncherContext context(Path proc, Path etc, String typed) {
         return new LauncherContext(
-                Settings.read(new Environment(variables)),
+                Settings.read(new Environment(AwsIsolation.withDefaults(variables))),
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 out.stream(),
                 err.log(),

@@ -103,7 +103,7 @@ final class DoctorTest {
             AWS_ENDPOINT_URL_EC2=ec2.amazonaws.com    | settings    | AWS_ENDPOINT_URL_EC2 is 'ec2.amazonaws.com' | : set it to a URL
             CONSUL_HTTP_TOKEN_FILE=/missing           | agent       | CONSUL_HTTP_TOKEN_FILE: can't read /missing | ``
             CONSUL_ACL_AGENT_TOKEN={"a":"b"}          | settings    | CONSUL_ACL_AGENT_TOKEN holds no ACL token | SecretID
-            CONSUL_HTTP_ADDR=consul.invalid:8500      | agent       | unknown host consul.invalid | set CONSUL_HTTP_ADDR
+            CONSUL_HTTP_ADDR=consul.invalid:8500      | agent       | consul.invalid:8500: unknown host | set CONSUL_HTTP_ADDR
             CONSUL_HTTP_SSL=true CONSUL_CAPATH=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory | → correct the CONSUL_…
             CONSUL_HTTP_SSL=true CONSUL_CACERT=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory | → correct the CONSUL_…
             TAG_VALUE=-                               | settings    | TAG_KEY is set without TAG_VALUE | ``

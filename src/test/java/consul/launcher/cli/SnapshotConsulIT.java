@@ -104,6 +104,7 @@ final class SnapshotConsulIT {
                         .strip()
                         .lines()
                         .limit(5)
+                        .map(String::strip)
                         .reduce((a, b) -> a + "\n" + b)
                         .orElseThrow());
 

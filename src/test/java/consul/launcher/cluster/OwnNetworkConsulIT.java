@@ -25,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class OwnNetworkConsulIT {
 
     private static final String EC2 = "ec2.eu-central-1.amazonaws.com";
+
+    /// Consul asks this one since 1.22.
+    private static final String DUAL_STACK = "ec2.eu-central-1.api.aws";
+
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin");
 
     /// Longer than the cluster itself waits, so that its story is told.
@@ -53,8 +57,8 @@ final class OwnNetworkConsulIT {
     /// Consul's own discovery, as the launcher sets it up, against the EC2 API's real name.
     @Test
     void findsTheServersByTheirTag() throws IOException {
-        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + EC2 + "\n");
-        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2);
+        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + EC2 + " " + DUAL_STACK + "\n");
+        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2 + ",dns:" + DUAL_STACK);
         keytool("-exportcert", "-rfc", "-file", directory.resolve("ec2.pem").toString());
 
         List<String> lines = inOwnNetwork("mount --bind " + directory.resolve("hosts") + " /etc/hosts", "tag");
@@ -144,6 +148,8 @@ final class OwnNetworkConsulIT {
                             "CONSUL_RETRY_JOIN", "",
                             "TAG_KEY", "Role",
                             "TAG_VALUE", "consul",
+                            // In this namespace the API's real names lead to the mock.
+                            "NO_PROXY", "*",
                             // Consul's discovery takes credentials from the environment, and its certificate authority.
                             "AWS_ACCESS_KEY_ID", "AKIAMOCKMOCKMOCKMOCK",
                             "AWS_SECRET_ACCESS_KEY", "mock/secret/of/nobody",

@@ -45,13 +45,13 @@ class AgentCommandConsulIT {
     @Test
     void startsAServerThatOnlyJoins() throws IOException {
         String address = "127.0.42.4";
-        Draft draft = Draft.of("CONSUL_RETRY_JOIN=fd00::1 agent -server -advertise=" + address);
+        Draft draft = Draft.of("CONSUL_RETRY_JOIN=::1 agent -server -advertise=" + address);
 
         JsonNode self = runs(draft, address);
 
         assertTrue(self.at("/Config/Server").asBoolean());
         assertEquals(0, self.at("/DebugConfig/BootstrapExpect").asInt());
-        assertEquals("[\"[fd00::1]\"]", self.at("/DebugConfig/RetryJoinLAN").toString());
+        assertEquals("[\"[::1]\"]", self.at("/DebugConfig/RetryJoinLAN").toString());
     }
 
     @Test
@@ -59,7 +59,7 @@ class AgentCommandConsulIT {
         String address = "127.0.42.2";
         Files.createDirectory(directory.resolve("config"));
         Draft draft = Draft.of(
-                        "CONSUL_SERVER=false CONSUL_RETRY_JOIN=10.255.0.1 agent -bootstrap-expect=5 -node-meta=rack:argument")
+                        "CONSUL_SERVER=false CONSUL_RETRY_JOIN=127.0.42.250 agent -bootstrap-expect=5 -node-meta=rack:argument")
                 .file(
                         directory.resolve("config"),
                         "a.json",

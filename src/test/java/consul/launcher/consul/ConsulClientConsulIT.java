@@ -236,7 +236,7 @@ final class ConsulClientConsulIT {
         agent(SERVER, """
                 {"verify_incoming": true, "ca_file": "%1$s/consul-agent-ca.pem",
                  "cert_file": "%1$s/dc1-server-consul-0.pem", "key_file": "%1$s/dc1-server-consul-0-key.pem",
-                 "ports": {"http": -1, "https": 8501}}
+                 "ports": {"http": -1, "https": 8501, "grpc": -1}}
                 """.formatted(home), "-dev", "-client=" + SERVER);
         Map<String, String> whole = new HashMap<>(Map.of(
                 "CONSUL_HTTP_ADDR", "https://" + SERVER + ":8501",

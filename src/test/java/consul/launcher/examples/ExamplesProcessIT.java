@@ -62,7 +62,6 @@ final class ExamplesProcessIT {
             cluster.yaml | Name: CONSUL_STOP_TIMEOUT, Value: 100s | Name: CONSUL_STOP_TIMEOUT, Value: 120s | not below stopTimeout
             cluster.yaml | Retries: 10 | Retries: 3 | after 90 s without a leader
             cluster.yaml | SourceVolume: data | SourceVolume: date | no volume date
-            server-task.json | "stopTimeout": 120 | "stopTimeout": 300 | above 120
             server-task.json | "interval": 30 | "interval": 301 | not from 5 to 300
             server-task.json | /consul/data | /consul/date | nothing keeps /consul/data
             server-task.json | secret:consul/gossip | secret:gossip | allow to read
@@ -135,6 +134,19 @@ final class ExamplesProcessIT {
                 "\"maximumPercent\": 100, \"deploymentCircuitBreaker\": {\"enable\": true, \"rollback\": true}");
 
         check(copies, "check").exits(0);
+    }
+
+    @Test
+    void limitsTheStopTimeoutOnFargateOnly() throws IOException {
+        Path copies = copyOfTheExamples("stop");
+        Path task = copies.resolve("server-task-awsvpc.json");
+        replace(task, "\"stopTimeout\": 120", "\"stopTimeout\": 300");
+        check(copies, "check").exits(0);
+
+        replace(task, "[\"EC2\"]", "[\"EC2\", \"FARGATE\"]");
+        Finished refused = check(copies, "check").exits(1);
+
+        assertTrue(refused.toString().contains("above Fargate's limit of 120"), refused::toString);
     }
 
     private Path copyOfTheExamples(String name) throws IOException {
@@ -249,6 +261,8 @@ final class ExamplesProcessIT {
     }
 
     private static Finished check(Path first, String what, String... more) {
-        return Command.of("bin/lib/check-examples", first, what, more).run(PATIENCE);
+        return Command.of("bin/lib/check-examples", first, what, more)
+                .allowingDownloads()
+                .run(PATIENCE);
     }
 }

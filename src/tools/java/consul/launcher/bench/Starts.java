@@ -2,6 +2,7 @@ package consul.launcher.bench;
 
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
+import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.Command;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -117,6 +118,7 @@ final class Starts {
         builder.environment().clear();
         builder.environment().putAll(environment());
         builder.environment().putAll(way.variables());
+        builder.environment().putAll(AwsIsolation.environment(builder.environment()));
         Path log = directory.resolve("log");
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(log.toFile());
         // For reading and writing it opens at once.

@@ -233,7 +233,7 @@ public synchronized LocalAgent start(Entrypoint entrypoint, LocalAgent.Spec spec
 
     /// Everything that the launcher on this instance is told: nothing of this process's own settings gets in.
     private Map<String, String> environment(LocalAgent.Spec spec) {
-        Map<String, String> environment = new TreeMap<>();
+        Map<String, String> environment = AwsIsolation.withDefaults(Map.of());
         environment.put(MARK, mark);
         Path home = directory.resolve(spec.id());
         environment.put(
