@@ -3,6 +3,7 @@ package consul.launcher.consul;
 import consul.launcher.json.JsonException;
 import consul.launcher.json.JsonNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,6 +33,18 @@ public record AgentSelf(
 
     public boolean isLeader() {
         return raft.filter(stats -> stats.state().equals("Leader")).isPresent();
+    }
+
+    /// The servers of its latest raft configuration; none for a client.
+    public List<RaftServer> raftServers() {
+        return raft.map(RaftStats::configuration).orElse(List.of());
+    }
+
+    /// The voters of that configuration, without this server.
+    public List<RaftServer> otherVoters() {
+        return raftServers().stream()
+                .filter(server -> server.voter() && !server.id().equals(nodeId))
+                .toList();
     }
 
     static AgentSelf of(JsonNode json) throws JsonException {

@@ -56,6 +56,9 @@ public final class ConsulClient {
     /// Other servers are asked while something waits for all of them.
     private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(3);
 
+    /// Consul holds a request for 7 s while it looks for the leader (`rpc_hold_timeout`). A health check has 5 s.
+    private static final Duration LEADER_READ_TIMEOUT = Duration.ofSeconds(3);
+
     /// The leader makes a snapshot before it sends the first byte, and answers when a restored one is in use.
     private static final Duration SNAPSHOT_PAUSE = Duration.ofMinutes(5);
 
@@ -125,11 +128,16 @@ public final class ConsulClient {
     ///
     /// @param host a literal address without brackets
     public ConsulClient at(String host) {
+        return at(host, OTHERS_TIMEOUT);
+    }
+
+    /// As above, with this timeout for the connection, and again for the response.
+    public ConsulClient at(String host, Duration limit) {
         Address other = switch (address) {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
-        return new ConsulClient(other, settings, Optional.empty(), OTHERS_TIMEOUT, _ -> {});
+        return new ConsulClient(other, settings, Optional.empty(), limit, _ -> {});
     }
 
     public Address address() {
@@ -150,6 +158,13 @@ public final class ConsulClient {
                 get("/v1/status/leader", NO_RULE, text -> JsonNode.parse(text).asText());
         // From a client that knows no server.
         return answer instanceof Refused<String> refused && refused.status() == 500 ? new Ok<>("") : answer;
+    }
+
+    /// A read that the agent has to forward to the leader, which answers from memory. There is no such service, so the
+    /// answer is an empty list with or without ACLs. The parameter overrides `discovery_max_stale`.
+    ApiAnswer<String> readFromLeader() {
+        String path = "/v1/catalog/service/consul-launcher-none?leader";
+        return call("GET", path, NO_RULE, "", LEADER_READ_TIMEOUT, 200, text -> text);
     }
 
     /// From the headers of a stale read, <https://developer.hashicorp.com/consul/api-docs/features/consistency>.
@@ -252,12 +267,32 @@ public final class ConsulClient {
     ///
     /// @return whether it did
     public ApiAnswer<Boolean> transferLeader() {
+        return requestTransfer("");
+    }
+
+    /// As above, to the voter with this raft id.
+    public ApiAnswer<Boolean> transferLeaderTo(String id) {
+        return requestTransfer(idQuery(id));
+    }
+
+    private ApiAnswer<Boolean> requestTransfer(String query) {
         return tell(
                 "POST",
-                "/v1/operator/raft/transfer-leader",
+                "/v1/operator/raft/transfer-leader" + query,
                 AclRule.OPERATOR_WRITE.text(),
                 timeout,
                 text -> JsonNode.parse(text).getFlag("Success"));
+    }
+
+    /// Makes the leader take a server out of the raft configuration, and answers when that is committed. Consul
+    /// refuses it for the last voter, and for an id that isn't there.
+    public ApiAnswer<String> removePeer(String id) {
+        String path = "/v1/operator/raft/peer" + idQuery(id);
+        return tell("DELETE", path, AclRule.OPERATOR_WRITE.text(), timeout, text -> text);
+    }
+
+    private static String idQuery(String id) {
+        return "?id=" + URLEncoder.encode(id, StandardCharsets.UTF_8);
     }
 
     /// Copies a snapshot of the cluster's state, as its leader has it, into a file.
