@@ -2,4 +2,4 @@
 node_prefix "" { policy = "write" }     # register the node, and see the others
 agent_prefix "" { policy = "write" }    # leave, join, and ask the other servers in a recovery
 service_prefix "" { policy = "read" }
-operator = "write"                      # see the voters, and hand leadership over
+operator = "write"                      # see the voters, hand leadership over, and take a leaving server out of raft

@@ -202,6 +202,7 @@ public final class Supervisor implements AgentControl {
             stopSignal = signal;
             if (child.isPresent()) {
                 limit();
+                listener.stopRequested();
                 decide();
             } else {
                 exitCode = OptionalInt.of(0);
@@ -260,7 +261,19 @@ public final class Supervisor implements AgentControl {
             limit();
         } else if (stopSignal.isEmpty()) {
             deadline = NONE;
-        } else if (!child.get().send(stopSignal)) {
+        } else {
+            sendStopSignal(child.get());
+        }
+    }
+
+    private void sendStopSignal(Child to) {
+        try {
+            listener.beforeStopSignal();
+        } catch (RuntimeException | Error e) {
+            // Logged after the signal, since there may be no memory for the line.
+            events.add(() -> log.error(ResourceLimits.explain(e, "a bug in preparing the stop")));
+        }
+        if (!to.send(stopSignal)) {
             // Nor will it be told anything else, so there is nothing to wait for.
             deadline = System.nanoTime();
         }

@@ -19,6 +19,9 @@ public interface SupervisorListener {
     /// @param whenInstanceEnds to call on any thread, again and again, if the instance is going away
     default void started(Runnable whenInstanceEnds, AgentControl control) {}
 
+    /// The launcher got a stop signal, so the child ends whatever is decided.
+    default void stopRequested() {}
+
     /// The child is to stop, or its instance is going away: decides how it is to end, and tells it if it is
     /// to leave.
     ///
@@ -27,6 +30,9 @@ public interface SupervisorListener {
     default void decide(Consumer<Way> decided) {
         decided.accept(Way.SIGNAL);
     }
+
+    /// The child gets its stop signal when this returns. May block for a small part of the stop timeout.
+    default void beforeStopSignal() {}
 
     /// The child is gone, and isn't started again.
     default void stopped() {}

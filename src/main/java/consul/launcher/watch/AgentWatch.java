@@ -9,11 +9,13 @@ import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.Readiness;
 import consul.launcher.metadata.TerminationNotices;
 import consul.launcher.process.AgentControl;
 import consul.launcher.process.SupervisorListener;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,10 @@ public final class AgentWatch implements SupervisorListener {
 
     /// Polls without an answer before the log says that the agent's API can't be used.
     private static final int POLLS_TO_ANSWER = 10;
+
+    /// The most that handing leadership over delays a stop. It takes about 0.1 s, but where the other servers stop at
+    /// the same moment, Consul may wait 5 s for a successor.
+    private static final Duration LONGEST_TRANSFER = Duration.ofSeconds(2);
 
     private static final ApiAnswer<String> NO_LEADER = new ApiAnswer.Ok<>("");
 
@@ -94,6 +100,7 @@ public final class AgentWatch implements SupervisorListener {
     private final AgentRole role;
     private final LeaveMode leaveMode;
     private final LeaveProcedure leaveProcedure;
+    private final Duration transferLimit;
     private final Dependencies dependencies;
     private final ReadyFile readyFile;
     private final Sleeper sleeper;
@@ -101,6 +108,7 @@ public final class AgentWatch implements SupervisorListener {
     private final Log log;
     private final Log failures;
     private final Log announcements;
+    private final Log readiness;
 
     private final PollBackoff noticeBackoff = new PollBackoff(1, MAX_SKIPPED_NOTICE_POLLS);
     private final PollBackoff leaderBackoff = new PollBackoff(1, MAX_SKIPPED_LEADER_POLLS);
@@ -115,6 +123,7 @@ public final class AgentWatch implements SupervisorListener {
     private @Nullable Quorum quorum;
     private boolean watchesLog;
     private boolean ready;
+    private Duration waitedForLeader = Duration.ZERO;
     private int pollsWithoutLeader;
     private int pollsWithoutAnswer;
 
@@ -140,7 +149,8 @@ public final class AgentWatch implements SupervisorListener {
             Log log) {
         this.role = role;
         this.leaveMode = leaveMode;
-        this.leaveProcedure = new LeaveProcedure(leaveMode, stopTimeout, sleeper, log);
+        this.leaveProcedure = new LeaveProcedure(leaveMode, stopTimeout, sleeper, threads, log);
+        this.transferLimit = Collections.min(List.of(LONGEST_TRANSFER, stopTimeout.dividedBy(5)));
         this.dependencies = dependencies;
         this.readyFile = readyFile;
         this.sleeper = sleeper;
@@ -148,6 +158,7 @@ public final class AgentWatch implements SupervisorListener {
         this.log = log;
         this.failures = log.withoutRepetitions();
         this.announcements = log.withoutRepetitions();
+        this.readiness = log.withoutRepetitions();
     }
 
     @Override
@@ -159,6 +170,11 @@ public final class AgentWatch implements SupervisorListener {
         } catch (RuntimeException | Error e) {
             log.error(ResourceLimits.explain(e, "the agent isn't watched because of a bug"));
         }
+    }
+
+    @Override
+    public void stopRequested() {
+        leaveProcedure.stopRequested();
     }
 
     @Override
@@ -197,13 +213,26 @@ public final class AgentWatch implements SupervisorListener {
     }
 
     @Override
+    public void beforeStopSignal() {
+        ConsulClient client = agent;
+        if (role != AgentRole.SERVER || client == null) {
+            return;
+        }
+        try {
+            new LeadershipTransfer(client, log).run(threads, transferLimit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
     public void stopped() {
         stopped = true;
         snapshots.ifPresent(SnapshotSchedule::stop);
         writeReadyFile(false);
         LifecycleHooks opened = hooks;
         if (leaving && opened != null) {
-            opened.completeTermination(threads, sleeper);
+            opened.completeTermination(leaveProcedure::hasLeft, threads, sleeper);
         }
     }
 
@@ -212,6 +241,7 @@ public final class AgentWatch implements SupervisorListener {
             ConsulClient client = dependencies.agent();
             agent = client;
             AgentAccessCheck accessCheck = new AgentAccessCheck(dependencies.features(), client, log);
+            DeadVoterCheck deadVoters = new DeadVoterCheck(client, log);
             Optional<TerminationNotices> notices = dependencies.notices();
             hooks = dependencies.hooks(client).orElse(null);
             snapshots = dependencies.snapshots(client);
@@ -228,6 +258,9 @@ public final class AgentWatch implements SupervisorListener {
                     if (hooks != null && !stopped && (terminating || inService)) {
                         hooks.poll(terminating, status.hasLeader());
                     }
+                    if (role == AgentRole.SERVER && !leaving) {
+                        deadVoters.poll(status);
+                    }
                     // Last, since it may take a while.
                     if (role != AgentRole.DEV && !terminating && !stopped && accessCheck.isOwnAgent(status)) {
                         pollQuorum(client, control, status);
@@ -236,13 +269,25 @@ public final class AgentWatch implements SupervisorListener {
                     // An OutOfMemoryError too: the next poll may need less.
                     failures.warn(ResourceLimits.explain(e, "a bug in watching the agent"));
                 }
-                sleeper.sleep(!ready ? STARTUP_POLL_INTERVAL : watchesLog ? SERVER_POLL_INTERVAL : POLL_INTERVAL);
+                sleeper.sleep(pause());
             }
         } catch (RuntimeException | Error e) {
             log.error(ResourceLimits.explain(e, "the agent isn't watched because of a bug"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private Duration pause() {
+        if (!ready) {
+            return STARTUP_POLL_INTERVAL;
+        }
+        if (!watchesLog) {
+            return POLL_INTERVAL;
+        }
+        // A slow answer of the leader must not look like a gap in the contact with it.
+        boolean wasSlow = waitedForLeader.compareTo(STARTUP_POLL_INTERVAL) >= 0;
+        return wasSlow ? STARTUP_POLL_INTERVAL : SERVER_POLL_INTERVAL;
     }
 
     // ---- readiness
@@ -258,16 +303,32 @@ public final class AgentWatch implements SupervisorListener {
                             + status.leader().describe()
                             + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT");
         }
-        boolean isReady = status.hasLeader()
-                && (ready || isOwnAgent(client))
-                && snapshots.map(it -> it.poll(status)).orElse(true);
+        boolean isReady = false;
+        if (status.hasLeader() && (ready || isOwnAgent(client))) {
+            boolean restoreSettled = snapshots.map(it -> it.poll(status)).orElse(true);
+            isReady = restoreSettled && reachesLeader(client, status);
+        }
+        if (isReady) {
+            readiness.info("ready: the agent knows a leader");
+        } else if (ready && !status.hasLeader()) {
+            readiness.info("not ready: the agent knows no leader any more");
+        }
         if (ready != isReady) {
             ready = isReady;
-            log.info(ready ? "ready: the agent knows a leader" : "not ready: the agent knows no leader any more");
             leaderBackoff.reset();
         }
         writeReadyFile(ready);
         return status;
+    }
+
+    /// Counts for readiness only. The status keeps its leader, since no quorum is recovered while anybody names one.
+    private boolean reachesLeader(ConsulClient client, AgentStatus status) {
+        long asked = System.nanoTime();
+        Optional<String> problem =
+                Readiness.problemReaching(client, status.knownLeader().orElseThrow());
+        waitedForLeader = Duration.ofNanos(System.nanoTime() - asked);
+        problem.ifPresent(why -> readiness.info("not ready: " + why));
+        return problem.isEmpty();
     }
 
     /// Another agent on the host's network answers until Consul has noticed that its ports are taken.

@@ -1,9 +1,11 @@
 package consul.launcher.watch;
 
 import consul.launcher.config.LeaveMode;
+import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.AutopilotServer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.RaftServer;
 import java.util.List;
 
 /// Whether a server whose instance is going away leaves the cluster first.
@@ -18,18 +20,26 @@ final class LeavePolicy {
     /// @param reason for the log
     record Decision(boolean leaves, String reason) {}
 
-    static Decision decide(LeaveMode setting, ConsulClient agent) {
+    static Decision decide(LeaveMode setting, ConsulClient agent, AgentSelf self) {
         if (setting == LeaveMode.ALWAYS) {
             return new Decision(true, "CONSUL_LEAVE=always");
         }
-        ApiAnswer<Decision> answer = agent.leader()
-                .then(leader -> leader.isEmpty()
-                        ? new ApiAnswer.Ok<>(new Decision(
-                                false, "there is no leader to take this server out of the raft configuration"))
-                        : agent.nodeId()
-                                .then(ownId -> agent.autopilotHealth()
-                                        .then(servers -> new ApiAnswer.Ok<>(decide(servers, ownId)))));
-        return answer.toOptional().orElseGet(() -> unknown(answer.describe()));
+        ApiAnswer<String> leader = agent.leader();
+        if (!(leader instanceof ApiAnswer.Ok(String address))) {
+            return unknown(leader.describe());
+        }
+        if (address.isEmpty()) {
+            return new Decision(false, "there is no leader to take this server out of the raft configuration");
+        }
+        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
+        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
+            return unknown(health.describe());
+        }
+        // For up to 2 s autopilot still lists a server that has been removed.
+        List<String> ids = self.raftServers().stream().map(RaftServer::id).toList();
+        List<AutopilotServer> current =
+                servers.stream().filter(server -> ids.contains(server.id())).toList();
+        return decide(current, self.nodeId());
     }
 
     private static Decision unknown(String why) {
@@ -39,7 +49,7 @@ final class LeavePolicy {
     /// @param servers as the leader's autopilot sees them
     static Decision decide(List<AutopilotServer> servers, String ownId) {
         if (servers.isEmpty()) {
-            // So does a leader that has just been elected, until its first check.
+            // A new leader returns an empty list until its first health check.
             return unknown("the leader's autopilot lists no server");
         }
         List<AutopilotServer> voters =

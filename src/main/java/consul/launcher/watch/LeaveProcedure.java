@@ -2,16 +2,21 @@ package consul.launcher.watch;
 
 import consul.launcher.config.LeaveMode;
 import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.process.SupervisorListener.Way;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/// Makes a server whose instance is being terminated leave the cluster, if [LeavePolicy] says so.
+/// Makes a server whose instance is being terminated leave the cluster, if [LeavePolicy] says so: it hands
+/// leadership over, is taken out of the raft configuration, and only then leaves the gossip pool and ends.
 final class LeaveProcedure {
 
     /// Timeout of the request: longer than any stop timeout in a container should be, which ends it earlier.
@@ -19,23 +24,36 @@ final class LeaveProcedure {
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    private static final String NOT_TRANSFERRED = "leadership not handed over, another leader is elected instead: ";
+    /// Autopilot promotes every 10 s, so a server that the leader adds again is mostly out before it has a vote.
+    private static final Duration REMOVAL_INTERVAL = Duration.ofMillis(500);
 
     private final LeaveMode mode;
     private final Duration stopTimeout;
     private final Sleeper sleeper;
+    private final AgentWatch.Threads threads;
     private final Log log;
     private final Log decisions;
     private final Log failures;
+    private final Log removals;
+
+    private volatile boolean stopRequested;
+    private volatile @Nullable RaftRemoval lastRemoval;
 
     /// @param stopTimeout after which the supervisor kills an agent that was told to leave
-    LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, Log log) {
+    LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, AgentWatch.Threads threads, Log log) {
         this.mode = mode;
         this.stopTimeout = stopTimeout;
         this.sleeper = sleeper;
+        this.threads = threads;
         this.log = log;
         this.decisions = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
+        this.removals = log.withoutRepetitions();
+    }
+
+    /// The container is being stopped, so there will be no later attempt.
+    void stopRequested() {
+        stopRequested = true;
     }
 
     /// Blocks until the agent has left, or isn't going to.
@@ -43,22 +61,73 @@ final class LeaveProcedure {
     /// @param ended whether the agent's process has ended
     /// @param decided as in [consul.launcher.process.SupervisorListener#decide]
     void run(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided) throws InterruptedException {
-        LeavePolicy.Decision decision = LeavePolicy.decide(mode, agent);
-        decisions.info((decision.leaves() ? "leaving the cluster: " : "not leaving the cluster: ") + decision.reason());
-        if (!decision.leaves() || !leave(agent, ended, decided)) {
+        if (!leave(agent, ended, decided)) {
             decided.accept(Way.SIGNAL);
+        }
+    }
+
+    /// Whether the server, whose Consul has ended, is out of the raft configuration. If not, the log says what to do.
+    boolean hasLeft() {
+        RaftRemoval removal = lastRemoval;
+        if (removal == null) {
+            return false;
+        }
+        boolean confirmed = removal.isConfirmed();
+        if (!confirmed) {
+            failures.warn(removal.advice());
+        }
+        return confirmed;
+    }
+
+    private boolean leave(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided)
+            throws InterruptedException {
+        ApiAnswer<AgentSelf> answer = agent.self();
+        if (!(answer instanceof ApiAnswer.Ok(AgentSelf self))) {
+            decisions.info("not leaving the cluster: the servers' health is unknown: " + answer.describe());
+            return false;
+        }
+        LeavePolicy.Decision decision = LeavePolicy.decide(mode, agent, self);
+        if (!decision.leaves()) {
+            decisions.info("not leaving the cluster: " + decision.reason());
+            return false;
+        }
+        decisions.info("leaving the cluster: " + decision.reason());
+        new LeadershipTransfer(agent, log).run(threads, stopTimeout.dividedBy(5));
+
+        RaftRemoval removal = new RaftRemoval(agent, self, removals);
+        lastRemoval = removal;
+        removal.removeIfListed();
+        boolean canWait = mode == LeaveMode.AUTO && !stopRequested;
+        if (canWait && removal.isWorthRepeating()) {
+            // The cluster may need this vote. The next poll decides anew.
+            return false;
+        }
+
+        CountDownLatch answered = new CountDownLatch(1);
+        threads.start("removal", () -> keepRemoved(removal, answered));
+        try {
+            decided.accept(Way.LEAVE);
+            return tellToLeave(agent, ended);
+        } finally {
+            answered.countDown();
+        }
+    }
+
+    private void keepRemoved(RaftRemoval removal, CountDownLatch until) {
+        try {
+            while (!until.await(REMOVAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                removal.removeIfListed();
+            }
+        } catch (RuntimeException | Error e) {
+            log.error(ResourceLimits.explain(e, "a bug in leaving the raft configuration"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
     /// A request that the agent didn't get is repeated for half of the stop timeout. The next poll may decide to leave
     /// again.
-    private boolean leave(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided)
-            throws InterruptedException {
-        // Consul would take the leadership from another server, too.
-        if (agent.self().toOptional().filter(AgentSelf::isLeader).isPresent()) {
-            transferLeadership(agent);
-        }
-        decided.accept(Way.LEAVE);
+    private boolean tellToLeave(ConsulClient agent, BooleanSupplier ended) throws InterruptedException {
         long end = System.nanoTime() + stopTimeout.toNanos() / 2;
         ApiAnswer<String> answer = agent.leave(LEAVE_TIMEOUT);
         while (isNotReceived(answer) && !ended.getAsBoolean() && System.nanoTime() - end < 0) {
@@ -81,15 +150,5 @@ final class LeaveProcedure {
         return (answer instanceof ApiAnswer.Unreachable<String> unreachable && !unreachable.sent())
                 || (answer instanceof ApiAnswer.Refused<String> refused
                         && (refused.status() == 429 || refused.status() == 503));
-    }
-
-    /// Where that fails, as with Consul before 1.15, the other servers elect a leader after this one has left.
-    private void transferLeadership(ConsulClient agent) {
-        ApiAnswer<Boolean> answer = agent.transferLeader();
-        if (answer instanceof ApiAnswer.Ok(Boolean done)) {
-            log.info(done ? "leadership handed over" : NOT_TRANSFERRED + "Consul didn't succeed");
-        } else {
-            log.info(NOT_TRANSFERRED + answer.describe());
-        }
     }
 }

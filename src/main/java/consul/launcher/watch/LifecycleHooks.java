@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Answers the lifecycle hooks of a server's autoscaling group, as [HookPolicy] decides. Only the group's answers tell
 /// whether it waits, so a launcher that was started again goes on where the last one ended.
@@ -23,6 +24,9 @@ public final class LifecycleHooks {
 
     /// The shortest heartbeat timeout that a hook can have is 30 s.
     private static final Duration BETWEEN_CALLS = Duration.ofSeconds(20);
+
+    /// Between two questions whether a server whose Consul has ended is out of the raft configuration.
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
 
     /// A group may begin to wait for a new instance after that has started, but not later than this.
     private static final Duration LATEST_LAUNCH = Duration.ofMinutes(2);
@@ -95,16 +99,18 @@ public final class LifecycleHooks {
         });
     }
 
-    /// Lets the group end the instance of a server that has left the cluster. On a thread of its own, since the
+    /// Lets the group end the instance of a server once it has left the cluster. On a thread of its own, since the
     /// launcher goes on until its instance ends. If it was told to stop, this moment is all there is.
-    void completeTermination(AgentWatch.Threads threads, Sleeper sleeper) {
+    void completeTermination(BooleanSupplier hasLeft, AgentWatch.Threads threads, Sleeper sleeper) {
         if (termination.isEmpty()) {
             return;
         }
         CountDownLatch done = new CountDownLatch(1);
         threads.start("hook", () -> {
             try {
-                complete(termination.get(), sleeper);
+                if (awaitLeft(termination.get(), hasLeft, sleeper)) {
+                    complete(termination.get(), sleeper);
+                }
             } catch (RuntimeException | Error e) {
                 log.error(ResourceLimits.explain(e, "a bug in completing the termination hook"));
             } catch (InterruptedException e) {
@@ -119,6 +125,22 @@ public final class LifecycleHooks {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// Keeps the group waiting meanwhile: as long as the instance lives, a server whose vote is needed can come back.
+    ///
+    /// @return false if the server hasn't left when the heartbeats end
+    private static boolean awaitLeft(Action action, BooleanSupplier hasLeft, Sleeper sleeper)
+            throws InterruptedException {
+        while (!hasLeft.getAsBoolean()) {
+            Decision decision = HookPolicy.terminating(false, action.waited());
+            action.follow(decision);
+            if (decision.operation().isEmpty()) {
+                return false;
+            }
+            sleeper.sleep(BETWEEN_CHECKS);
+        }
+        return true;
     }
 
     /// The group may begin to wait later, after a load balancer has let go of the instance or a Spot notice has run

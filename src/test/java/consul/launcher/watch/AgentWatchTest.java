@@ -54,6 +54,8 @@ final class AgentWatchTest {
     private static final String LEADER = "/v1/status/leader";
     private static final String MEMBERS = "/v1/agent/members";
     private static final String AUTHORIZE = "/v1/internal/acl/authorize";
+    private static final String LEADER_READ = "/v1/catalog/service/consul-launcher-none?leader";
+    private static final String PEER = "/v1/operator/raft/peer";
     private static final String SPOT = "/latest/meta-data/spot/instance-action";
     private static final String LIFECYCLE = "/latest/meta-data/autoscaling/target-lifecycle-state";
 
@@ -70,6 +72,7 @@ final class AgentWatchTest {
     private final RecordedLog log = new RecordedLog();
     private final AtomicInteger ends = new AtomicInteger();
     private final Queue<Way> ways = new ConcurrentLinkedQueue<>();
+    private final Queue<Boolean> leaderSeenByQuorum = new ConcurrentLinkedQueue<>();
     private boolean watchesQuorum;
     private Set<Feature> features = Set.of();
 
@@ -184,7 +187,11 @@ final class AgentWatchTest {
 
             @Override
             public Optional<AgentWatch.Quorum> quorum(ConsulClient client, AgentControl control) {
-                return watchesQuorum ? Optional.of(_ -> whenPollingTheQuorum.run()) : Optional.empty();
+                AgentWatch.Quorum quorum = status -> {
+                    leaderSeenByQuorum.add(status.hasLeader());
+                    whenPollingTheQuorum.run();
+                };
+                return watchesQuorum ? Optional.of(quorum) : Optional.empty();
             }
         };
     }
@@ -314,12 +321,14 @@ final class AgentWatchTest {
         assertWays(Way.SIGNAL);
     }
 
-    /// A server among three healthy ones, whose instance is going away, and which may leave.
+    /// A server among three healthy ones, whose instance is going away, and which may leave. The one fake agent
+    /// answers for the other two as well.
     private void announceTheEndOfAServerThatMayLeave() {
         agent.configuration = List.of(
                 agent.asVoter(),
-                new RaftServer("id-2", "10.0.0.2:8300", true),
-                new RaftServer("id-3", "10.0.0.3:8300", true));
+                new RaftServer("id-2", "127.0.0.1:8302", true),
+                new RaftServer("id-3", "127.0.0.1:8303", true));
+        agent.keys.put(PEER, "");
         agent.keys.put(LIFECYCLE, "Terminated");
     }
 
@@ -349,8 +358,54 @@ final class AgentWatchTest {
         assertWays(Way.LEAVE);
         assertEquals(List.of("HEARTBEAT out"), List.copyOf(toldToGroup));
 
+        agent.configuration = agent.configuration.subList(1, 3);
         watch.stopped();
         assertEquals(List.of("HEARTBEAT out", "COMPLETE out"), List.copyOf(toldToGroup));
+    }
+
+    @Test
+    void keepsTheTerminationHookOpenWhileAnotherServerListsThisOne() {
+        announceTheEndOfAServerThatMayLeave();
+        agent.denied.add(PEER);
+        hasHooks = true;
+        AgentWatch watch = watch(AgentRole.SERVER);
+        awaitNotice();
+        watch.decide(ways::add);
+        Eventually.until("the agent to be told", () -> asked("/v1/agent/leave") == 1);
+
+        watch.stopped();
+        assertFalse(toldToGroup.contains("COMPLETE out"), log::toString);
+        awaitLog("is still in the raft configuration");
+
+        agent.configuration = agent.configuration.subList(1, 3);
+        Eventually.until("the hook to be completed", () -> toldToGroup.contains("COMPLETE out"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED, 1", "LEFT, 1", "ALIVE, 0"})
+    void saysOnceWhatToDoWhereADeadVoterCostsTheQuorum(Member.Status status, int warnings) {
+        Member other = new Member("two", "10.0.0.2", 8301, status, Map.of("role", "consul", "id", "id-2"));
+        agent.leader = "";
+        agent.configuration = List.of(agent.asVoter(), new RaftServer("id-2", "10.0.0.2:8300", true));
+        agent.members = List.of(agent.as(Member.Status.ALIVE), other);
+        watch(AgentRole.SERVER);
+        awaitPolls(45);
+
+        assertEquals(warnings, log.count("only 1 of 2 voters alive; missing: 10.0.0.2:8300"), log::toString);
+    }
+
+    @Test
+    void isNotReadyWhereTheLeaderIsOutOfReachButTellsTheRecoveryOfThatLeader() {
+        agent.onAsked = _ -> agent.next.put(LEADER_READ, reply(500, "No cluster leader"));
+        watchesQuorum = true;
+        watch(AgentRole.SERVER);
+        awaitPolls(3);
+        assertTrue(Files.notExists(ready()));
+        assertEquals(Set.of(true), Set.copyOf(leaderSeenByQuorum));
+        assertEquals(1, log.count("can't reach it: HTTP 500 No cluster leader"), log::toString);
+
+        agent.onAsked = _ -> {};
+        Eventually.until("the file", () -> Files.exists(ready()));
     }
 
     /// Its task may be started again on the same instance.
@@ -377,6 +432,25 @@ final class AgentWatchTest {
         assertEquals(0, asked("/v1/operator/autopilot/health"));
     }
 
+    @ParameterizedTest
+    @EnumSource(LeaveMode.class)
+    void handsLeadershipOverBeforeEachStopSignal(LeaveMode setting) {
+        agent.configuration = List.of(agent.asVoter(), new RaftServer("id-2", "10.0.0.2:8300", true));
+        agent.state = "Leader";
+        agent.leader = agent.raftAddress();
+        agent.onAsked = question -> {
+            if (question.endsWith("/transfer-leader")) {
+                agent.leader = "10.0.0.2:8300";
+            }
+        };
+        AgentWatch watch = watch(AgentRole.SERVER, setting);
+        awaitPolls(1);
+
+        watch.beforeStopSignal();
+
+        log.assertHas("leadership handed over to 10.0.0.2:8300");
+    }
+
     /// D1: `CONSUL_HTTP_ADDR` leads to another agent.
     @ParameterizedTest
     @EnumSource(
@@ -396,6 +470,7 @@ final class AgentWatchTest {
         awaitNotice();
         watch.decide(ways::add);
         Eventually.until("the decision", () -> ways.contains(Way.SIGNAL));
+        watch.beforeStopSignal();
 
         assertEquals(0, asked("/v1/agent/leave") + asked("/v1/operator/raft/transfer-leader"));
         assertEquals(0, quorumPolls.get());

@@ -2,10 +2,13 @@ package consul.launcher.watch;
 
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.LeaveMode;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.time.Duration;
@@ -21,11 +24,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The leave of a server among three voters.
+/// The leave of a server among three voters. The one fake agent answers for the other two as well.
 final class LeaveProcedureTest {
 
     private static final String LEAVE = "/v1/agent/leave";
     private static final String TRANSFER = "/v1/operator/raft/transfer-leader";
+    private static final String REMOVE = "/v1/operator/raft/peer?id=id-1";
     private static final String HEALTH = "/v1/operator/autopilot/health";
 
     @AutoClose
@@ -34,21 +38,48 @@ final class LeaveProcedureTest {
     private final List<Way> ways = new ArrayList<>();
     private final RecordedLog log = new RecordedLog();
 
+    private final List<RaftServer> all = List.of(
+            agent.asVoter(),
+            new RaftServer("id-2", "127.0.0.1:8302", true),
+            new RaftServer("id-3", "127.0.0.1:8303", true));
+    private final List<RaftServer> others = all.subList(1, 3);
+
+    private volatile Runnable whileLeaving = () -> {};
+
     @BeforeEach
     void form() {
-        agent.leader = "10.0.0.2:8300";
-        agent.configuration = List.of(
-                agent.asVoter(),
-                new RaftServer("id-2", "10.0.0.2:8300", true),
-                new RaftServer("id-3", "10.0.0.3:8300", true));
+        agent.leader = "127.0.0.1:8302";
+        agent.configuration = all;
+        agent.keys.put("/v1/operator/raft/peer", "");
+        agent.onAsked = this::act;
     }
 
-    private void leave(LeaveMode mode) throws InterruptedException {
-        new LeaveProcedure(mode, Duration.ofMinutes(1), _ -> {}, log.log()).run(agent.open(), () -> false, ways::add);
+    /// Does what Consul does on a request that it doesn't refuse.
+    private void act(String question) {
+        if (question.endsWith(TRANSFER)) {
+            agent.leader = "127.0.0.1:8303";
+        } else if (question.endsWith(REMOVE) && !agent.next.containsKey(REMOVE)) {
+            agent.configuration = others;
+        } else if (question.endsWith(LEAVE)) {
+            whileLeaving.run();
+        }
+    }
+
+    private LeaveProcedure procedure(LeaveMode mode) {
+        return new LeaveProcedure(
+                mode, Duration.ofMinutes(1), _ -> {}, (_, work) -> Thread.startVirtualThread(work), log.log());
+    }
+
+    private LeaveProcedure leave(LeaveMode mode) throws InterruptedException {
+        LeaveProcedure procedure = procedure(mode);
+        procedure.run(agent.open(), () -> false, ways::add);
+        return procedure;
     }
 
     private List<String> changes() {
-        return agent.asked.stream().filter(question -> question.startsWith("P")).toList();
+        return agent.asked.stream()
+                .filter(question -> !question.startsWith("/"))
+                .toList();
     }
 
     @Test
@@ -56,7 +87,7 @@ final class LeaveProcedureTest {
         leave(LeaveMode.AUTO);
 
         assertEquals(List.of(Way.LEAVE), ways);
-        assertEquals(List.of("PUT " + LEAVE), changes(), "it has no leadership to hand over");
+        assertEquals(List.of("DELETE " + REMOVE, "PUT " + LEAVE), changes(), "it has no leadership to hand over");
         log.assertHas("leaving the cluster: the instance is going away, and 2 of the 2 voters left are healthy");
     }
 
@@ -71,8 +102,89 @@ final class LeaveProcedureTest {
 
         leave(LeaveMode.AUTO);
 
-        assertEquals(List.of("POST " + TRANSFER, "PUT " + LEAVE), changes());
+        assertEquals(List.of("POST " + TRANSFER, "DELETE " + REMOVE, "PUT " + LEAVE), changes());
         log.assertHas(line);
+    }
+
+    /// As for the last voter, where all servers decided to leave at the same moment.
+    @Test
+    void staysWhileTheLeaderDoesNotRemoveIt() throws InterruptedException {
+        agent.next.put(REMOVE, reply(500, "need at least one voter in configuration"));
+
+        leave(LeaveMode.AUTO);
+
+        assertEquals(List.of(Way.SIGNAL), ways);
+        assertEquals(List.of("DELETE " + REMOVE), changes());
+    }
+
+    @Test
+    void leavesWithoutItsRemovalWhereItIsStoppedAnyway() throws InterruptedException {
+        agent.next.put(REMOVE, reply(500, "leadership transfer in progress"));
+        LeaveProcedure procedure = procedure(LeaveMode.AUTO);
+
+        procedure.stopRequested();
+        procedure.run(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of(Way.LEAVE), ways);
+    }
+
+    @Test
+    void leavesByGossipWithAHintWhereTheTokenMayNotRemoveIt() throws InterruptedException {
+        agent.next.put(REMOVE, reply(403, "Permission denied"));
+
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+
+        assertEquals(List.of(Way.LEAVE), ways);
+        log.assertHas("the token needs operator = \"write\": set CONSUL_HTTP_TOKEN");
+        assertFalse(procedure.hasLeft());
+        agent.configuration = others;
+        assertTrue(procedure.hasLeft());
+    }
+
+    @Test
+    void isRemovedAgainWhereTheLeaderAddsItWhileItLeaves() throws InterruptedException {
+        whileLeaving = () -> {
+            agent.configuration = all;
+            Eventually.until("another removal", () -> agent.configuration.equals(others));
+        };
+
+        leave(LeaveMode.AUTO);
+
+        assertEquals(List.of("DELETE " + REMOVE, "PUT " + LEAVE, "DELETE " + REMOVE), changes());
+    }
+
+    @Test
+    void isRemovedThroughAnotherServerThatStillListsItAfterItsEnd() throws InterruptedException {
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        agent.configuration = all;
+
+        assertTrue(procedure.hasLeft());
+        assertEquals(others, agent.configuration);
+    }
+
+    @Test
+    void goesByTheLeadersAnswerWhereNoOtherServerCanBeAsked() throws InterruptedException {
+        agent.next.put(REMOVE, reply(403, "Permission denied"));
+        LeaveProcedure refused = leave(LeaveMode.AUTO);
+        LeaveProcedure removed = leave(LeaveMode.AUTO);
+        agent.down = true;
+
+        assertFalse(refused.hasLeft());
+        assertTrue(removed.hasLeft());
+    }
+
+    @Test
+    void doesNotCountOnVotersThatOnlyAutopilotStillLists() throws InterruptedException {
+        agent.configuration = List.of(agent.asVoter());
+        agent.onAsked = question -> {
+            if (question.equals(HEALTH)) {
+                agent.configuration = all;
+            }
+        };
+
+        leave(LeaveMode.AUTO);
+
+        log.assertHas("not leaving the cluster: this is the only voter");
     }
 
     /// As a leader answers that has just been elected, in the place of one that is gone; then without a right to know.

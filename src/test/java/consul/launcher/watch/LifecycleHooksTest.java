@@ -123,7 +123,7 @@ final class LifecycleHooksTest {
         hooks.poll(true, true);
         waits = false;
 
-        hooks.completeTermination((_, work) -> work.run(), pause -> {
+        hooks.completeTermination(() -> true, (_, work) -> work.run(), pause -> {
             now = now.plus(pause);
             if (sent.size() == 20) {
                 waits = true;
@@ -136,10 +136,18 @@ final class LifecycleHooksTest {
     }
 
     @Test
+    void sendsOnlyHeartbeatsForAnHourForAServerThatIsStillAVoter() {
+        hooks(true).completeTermination(() -> false, (_, work) -> work.run(), pause -> now = now.plus(pause));
+
+        assertEquals(180, sent.size());
+        assertEquals(List.of("HEARTBEAT out"), sent.stream().distinct().toList());
+    }
+
+    @Test
     void doesNotTryForeverToCompleteATermination() {
         denied = true;
 
-        hooks(false).completeTermination((_, work) -> work.run(), pause -> now = now.plus(pause));
+        hooks(false).completeTermination(() -> true, (_, work) -> work.run(), pause -> now = now.plus(pause));
 
         assertEquals(182, sent.size());
     }

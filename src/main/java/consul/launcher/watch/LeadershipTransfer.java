@@ -1,0 +1,141 @@
+package consul.launcher.watch;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// One attempt to hand a server's leadership to another voter before the server stops or leaves. Without it nothing is
+/// written until the others miss the leader and elect a new one, about 10 s with Consul's default timing.
+final class LeadershipTransfer {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    /// Short, since a firewall may drop requests to other servers.
+    private static final Duration OTHERS_TIMEOUT = Duration.ofMillis(500);
+
+    private static final String NOT_TRANSFERRED = "leadership not handed over, another leader is elected instead: ";
+
+    private final ConsulClient agent;
+    private final Log log;
+
+    private volatile boolean requested;
+    private volatile boolean abandoned;
+
+    LeadershipTransfer(ConsulClient agent, Log log) {
+        this.agent = agent;
+        this.log = log;
+    }
+
+    /// Blocks until another server leads, the attempt has failed, or the time is over. Does nothing to a follower or
+    /// the only voter. The requests have a thread of their own, so that the limit holds for all of them together.
+    void run(AgentWatch.Threads threads, Duration limit) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        threads.start("transfer", () -> {
+            try {
+                transferIfLeader();
+            } catch (RuntimeException | Error e) {
+                log.error(ResourceLimits.explain(e, "a bug in handing leadership over"));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                done.countDown();
+            }
+        });
+        abandoned = !done.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+        if (abandoned && requested) {
+            log.info(NOT_TRANSFERRED + "no other server took it within " + limit.toMillis() + " ms");
+        }
+    }
+
+    private void transferIfLeader() throws InterruptedException {
+        // Asked first, since the check of a token may wait for a leader.
+        String leader = knownLeader();
+        if (leader.isEmpty()) {
+            return;
+        }
+        ApiAnswer<AgentSelf> answer = agent.self();
+        if (answer instanceof ApiAnswer.Denied) {
+            log.info("if this server is the leader, it can't hand leadership over: " + explain(answer));
+        }
+        // Sent to a follower, the request would take the leadership from another server.
+        if (answer instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader()) {
+            transfer(self, leader);
+        }
+    }
+
+    private void transfer(AgentSelf self, String ownAddress) throws InterruptedException {
+        if (self.otherVoters().isEmpty() || abandoned) {
+            return;
+        }
+        requested = true;
+        ApiAnswer<Boolean> answer = agent.transferLeader();
+        if (succeeded(answer) || tryEachVoter(answer, self, ownAddress)) {
+            awaitSuccessor(ownAddress);
+        } else if (!abandoned) {
+            log.info(NOT_TRANSFERRED + explain(answer));
+        }
+    }
+
+    /// Gets around a server that has just stopped. Raft may pick it as the successor (status 500). Or the agent routes
+    /// the request through it (status 503), even on the leader, while another agent may have another route.
+    private boolean tryEachVoter(ApiAnswer<Boolean> failure, AgentSelf self, String ownAddress) {
+        boolean noRoute = hasStatus(failure, 503);
+        if (!noRoute && !hasStatus(failure, 500)) {
+            return false;
+        }
+        for (RaftServer voter : self.otherVoters()) {
+            if (abandoned || !knownLeader().equals(ownAddress)) {
+                return false;
+            }
+            ConsulClient asked = noRoute ? agent.at(Member.host(voter.address()), OTHERS_TIMEOUT) : agent;
+            if (succeeded(asked.transferLeaderTo(voter.id()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean succeeded(ApiAnswer<Boolean> answer) {
+        return answer instanceof ApiAnswer.Ok(Boolean success) && success;
+    }
+
+    /// Consul answers before the successor is elected, which may need this server's vote.
+    private void awaitSuccessor(String ownAddress) throws InterruptedException {
+        while (!abandoned) {
+            String leader = knownLeader();
+            if (!leader.isEmpty() && !leader.equals(ownAddress)) {
+                log.info("leadership handed over to " + leader);
+                return;
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    private String knownLeader() {
+        return agent.leader().toOptional().orElse("");
+    }
+
+    private static String explain(ApiAnswer<?> failure) {
+        if (failure instanceof ApiAnswer.Denied) {
+            return failure.describe() + ": " + Feature.REMEDY;
+        }
+        if (hasStatus(failure, 404) || hasStatus(failure, 405)) {
+            return "that needs Consul 1.15 or newer";
+        }
+        if (failure instanceof ApiAnswer.Ok) {
+            return "Consul didn't succeed";
+        }
+        return failure.describe();
+    }
+
+    private static boolean hasStatus(ApiAnswer<?> answer, int status) {
+        return answer instanceof ApiAnswer.Refused<?> refused && refused.status() == status;
+    }
+}
