@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ final class Writes implements AutoCloseable {
     private final List<LocalAgent> servers;
     private final Consumer<String> timeline;
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
+    private final Set<LocalAgent.Spec> excluded = ConcurrentHashMap.newKeySet();
     private final AtomicInteger next = new AtomicInteger();
     private final List<Thread> threads;
     private volatile boolean awaitsReadiness;
@@ -44,6 +46,7 @@ final class Writes implements AutoCloseable {
             while (!over) {
                 int number = next.getAndIncrement();
                 List<LocalAgent> now = servers.stream()
+                        .filter(agent -> !excluded.contains(agent.spec()))
                         .filter(agent -> !awaitsReadiness || agent.isReady())
                         .toList();
                 if (!now.isEmpty()
@@ -93,6 +96,15 @@ final class Writes implements AutoCloseable {
     /// Leaves out servers that aren't ready from now on, as those must who depend on the data.
     void awaitReadiness() {
         awaitsReadiness = true;
+    }
+
+    /// Sends nothing to this server until it is included again, as a load balancer does during its restart.
+    void exclude(LocalAgent.Spec server) {
+        excluded.add(server);
+    }
+
+    void include(LocalAgent.Spec server) {
+        excluded.remove(server);
     }
 
     int acknowledged() {
