@@ -16,6 +16,7 @@ import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
 import consul.launcher.ec2.AutoScalingClient;
 import consul.launcher.ec2.AwsFailure;
@@ -359,6 +360,15 @@ final class DoctorCommand implements Subcommand {
                         "the agent knows none",
                         "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
                                 + " TCP and UDP 8301); too few servers means no quorum");
+                return;
+            }
+            Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
+            if (outOfReach.isPresent()) {
+                problem(
+                        "leader",
+                        outOfReach.get(),
+                        "see whether 'consul members' shows the leader alive (gossip key, TCP and UDP 8301) and TCP"
+                                + " 8300 is open to it; if so, restart this agent");
                 return;
             }
             ok("leader", leader);

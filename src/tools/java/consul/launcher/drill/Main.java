@@ -53,7 +53,7 @@ public final class Main {
         try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
             for (Scenario scenario : chosen) {
                 // Consul's own timing matters for how long writes stop while servers are replaced.
-                boolean ownTiming = defaults || scenario.isReplacement();
+                boolean ownTiming = defaults || scenario.isReplacement() || scenario == Scenario.ROLLING_RESTART;
                 boolean withHooks = hooks;
                 threads.execute(() -> {
                     ByteArrayOutputStream text = new ByteArrayOutputStream();

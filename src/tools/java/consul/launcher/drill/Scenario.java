@@ -26,6 +26,7 @@ enum Scenario {
     ALL_REPLACED("3 servers, all terminated and replaced: nobody holds the data, and nothing is done"),
     NEWCOMER("3 servers, all terminated just after the first replacement joined: it goes on with their data"),
     ONE_BY_ONE("3 servers, each terminated and replaced in turn, as by an instance refresh: nothing is done"),
+    ROLLING_RESTART("3 servers, each stopped and started again in turn, as by a deployment: writes go on"),
     FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
     FIVE_BY_HAND("5 servers, 3 terminated: the same plan on both survivors, applied by hand on one"),
     CLIENTS("a client whose every server was replaced finds the new ones"),
@@ -97,6 +98,7 @@ enum Scenario {
             case ALL_REPLACED -> allReplaced(stage);
             case NEWCOMER -> newcomer(stage);
             case ONE_BY_ONE -> oneByOne(stage);
+            case ROLLING_RESTART -> new RollingRestart(stage).play();
             case FIVE -> five(stage);
             case FIVE_BY_HAND -> fiveByHand(stage);
             case CLIENTS -> clients(stage);

@@ -93,6 +93,12 @@ public final class LocalAgent {
         return get("/v1/status/leader").map(LocalAgent::unquoted).filter(address -> !address.isEmpty());
     }
 
+    /// Whether its Consul has the endpoint for that, as 1.15 and newer do. It refuses a GET, so nothing is transferred.
+    public boolean canTransferLeadership() {
+        return get("/v1/operator/raft/transfer-leader", HttpURLConnection.HTTP_BAD_METHOD)
+                .isPresent();
+    }
+
     /// The addresses in its raft configuration; none while it doesn't answer.
     public List<String> peers() {
         String list = get("/v1/status/peers").orElse("[]").strip();
