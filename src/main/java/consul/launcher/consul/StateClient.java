@@ -1,5 +1,6 @@
 package consul.launcher.consul;
 
+import consul.launcher.config.InstanceId;
 import consul.launcher.json.JsonNode;
 import consul.launcher.json.JsonReader;
 import java.net.URLEncoder;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Client for the cluster's replicated state, as far as snapshots need it: keys, a lock, nodes and tokens, and the
-/// service that shows how old the newest snapshot is.
+/// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes and tokens,
+/// and the service that shows how old the newest snapshot is.
 ///
 /// @param agent client of the agent that is asked
 public record StateClient(ConsulClient agent) {
@@ -75,6 +76,20 @@ public record StateClient(ConsulClient agent) {
 
     public ApiAnswer<List<String>> nodes() {
         return list("/v1/catalog/nodes?consistent", AclRule.NODE_READ.text(), node -> node.getText("Node"));
+    }
+
+    /// The EC2 instance in a member's node metadata; empty if the catalog has none or can't be read. A server that once
+    /// had a leader answers this without one.
+    public Optional<String> registeredInstance(Member member) {
+        String name = URLEncoder.encode(member.name(), StandardCharsets.UTF_8).replace("+", "%20");
+        String path = "/v1/catalog/node/" + name + "?stale";
+        ApiAnswer<JsonNode> answer = agent.call("GET", path, AclRule.NODE_READ.text(), "", JsonNode::parse);
+        JsonNode node = answer.toOptional().orElse(JsonNode.MISSING).path("Node");
+        // An earlier server may have had the same name.
+        if (!member.id().equals(Optional.of(node.path("ID").asText()))) {
+            return Optional.empty();
+        }
+        return Optional.of(node.path("Meta").path(NodeInstance.KEY).asText()).filter(InstanceId::isOne);
     }
 
     /// The policies that Consul doesn't make itself, and the tokens beside the anonymous one. The first of these is the

@@ -1,9 +1,11 @@
 package consul.launcher.snapshot;
 
+import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.NodeInstance;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.consul.StateClient;
@@ -135,8 +137,20 @@ final class ConsulNewCluster implements NewCluster {
                 tagged);
     }
 
+    /// The instances of the living servers, and the node name of each whose instance isn't known.
     static Set<String> servers(ConsulClient agent) throws SnapshotException {
-        return living(agent).stream().map(Member::name).collect(Collectors.toSet());
+        return living(agent).parallelStream()
+                .map(member -> instanceOf(member, agent))
+                .collect(Collectors.toSet());
+    }
+
+    /// The server's own answer comes first, since the catalog lags behind a start and a restore.
+    private static String instanceOf(Member server, ConsulClient agent) {
+        ApiAnswer<AgentSelf> answer = agent.at(server.address()).self();
+        if (answer instanceof ApiAnswer.Ok(AgentSelf self) && server.id().equals(Optional.of(self.nodeId()))) {
+            return NodeInstance.of(self).orElse(server.name());
+        }
+        return new StateClient(agent).registeredInstance(server).orElse(server.name());
     }
 
     private static List<Member> living(ConsulClient agent) throws SnapshotException {
@@ -147,7 +161,8 @@ final class ConsulNewCluster implements NewCluster {
 
     private static Server server(AgentSelf self) {
         boolean holds = self.raft().filter(raft -> !raft.isBlank()).isPresent();
-        return new Server(self.nodeName(), holds ? self.nodeId() : "", emptySince(self.meta()));
+        return new Server(
+                self.nodeName(), NodeInstance.of(self).orElse(""), holds ? self.nodeId() : "", emptySince(self.meta()));
     }
 
     private static Optional<Instant> emptySince(Map<String, String> meta) {
@@ -160,7 +175,8 @@ final class ConsulNewCluster implements NewCluster {
 
     @Override
     public DescribeInstancesResult instances(Collection<String> ids) {
-        return surroundings.instances(ids);
+        // A marker may have node names, and EC2 refuses a whole request for one malformed id.
+        return surroundings.instances(ids.stream().filter(InstanceId::isOne).toList());
     }
 
     @Override

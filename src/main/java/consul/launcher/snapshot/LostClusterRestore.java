@@ -90,7 +90,7 @@ record LostClusterRestore(
     private void claim(String blankId) throws IOException {
         List<ClusterMarker> claims = new ArrayList<>(ClusterMarker.read(store.readText(ClusterMarker.CLAIMS)));
         claims.removeIf(claim -> claim.id().equals(blankId));
-        claims.add(new ClusterMarker(blankId, clock.instant(), cluster.observe().members()));
+        claims.add(new ClusterMarker(blankId, clock.instant(), cluster.observe().memberInstances()));
         store.writeText(ClusterMarker.CLAIMS, ClusterMarker.text(claims));
     }
 

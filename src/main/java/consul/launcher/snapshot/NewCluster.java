@@ -8,16 +8,18 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The cluster that this launcher's agent leads, as far as a restore reads and changes it.
 interface NewCluster {
 
     /// A server by its own words.
     ///
+    /// @param instanceId of its EC2 instance; empty text if it names none
     /// @param raftId empty text of a client, and of a server that holds no raft state
     /// @param emptySince when its launcher found the raft directory empty and started Consul for the first time;
     ///     empty if the directory wasn't, or no launcher looked
-    record Server(String name, String raftId, Optional<Instant> emptySince) {}
+    record Server(String name, String instanceId, String raftId, Optional<Instant> emptySince) {}
 
     /// What its servers and EC2 say.
     ///
@@ -36,6 +38,25 @@ interface NewCluster {
 
         boolean hasAnswered(String name) {
             return servers.stream().anyMatch(server -> server.name().equals(name));
+        }
+
+        /// Whether a server on this instance has answered. Its name doesn't tell: other clusters may use the same.
+        boolean hasAnswerFrom(String instance) {
+            return servers.stream().anyMatch(server -> server.instanceId().equals(instance));
+        }
+
+        /// The instances of the members, and the node name of each whose instance isn't known.
+        Set<String> memberInstances() {
+            return members.stream().map(this::instanceOf).collect(Collectors.toSet());
+        }
+
+        private String instanceOf(String name) {
+            for (Server server : servers) {
+                if (server.name().equals(name) && !server.instanceId().isEmpty()) {
+                    return server.instanceId();
+                }
+            }
+            return name;
         }
     }
 

@@ -43,8 +43,8 @@ record RestoreFacts(
     boolean isGone(ClusterMarker other) {
         return !other.servers().isEmpty()
                 && other.servers().stream()
-                        .allMatch(name ->
-                                cluster.hasAnswered(name) || others.state(name).equals(Optional.of(State.TERMINATED)));
+                        .allMatch(id ->
+                                cluster.hasAnswerFrom(id) || others.state(id).equals(Optional.of(State.TERMINATED)));
     }
 
     boolean isLive(ClusterMarker claim) {

@@ -162,7 +162,7 @@ enum RestoreGuard {
         List<Ec2Instance> silent = ((Instances) tagged)
                 .all().stream()
                         .filter(instance -> instance.state() != State.TERMINATED
-                                && !facts.cluster().hasAnswered(instance.id()))
+                                && !facts.cluster().hasAnswerFrom(instance.id()))
                         .toList();
         Set<State> ending = EnumSet.of(State.STOPPED, State.STOPPING, State.SHUTTING_DOWN);
         Set<String> known =

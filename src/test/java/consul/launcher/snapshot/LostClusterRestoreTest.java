@@ -141,7 +141,7 @@ final class LostClusterRestoreTest {
                     instance,
                     "dc1",
                     Set.of("raft-1"),
-                    List.of(new Server(instance, "raft-1", Optional.of(now.minusSeconds(60)))),
+                    List.of(new Server(instance, instance, "raft-1", Optional.of(now.minusSeconds(60)))),
                     Set.of(instance),
                     Optional.of(new Instances(List.of(new Ec2Instance(instance, State.RUNNING, Optional.empty())))));
         }

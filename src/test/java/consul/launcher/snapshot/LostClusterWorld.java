@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// A new cluster of three servers, the store of a lost one, and the truth about both, of which the launcher sees a
@@ -71,6 +72,10 @@ final class LostClusterWorld {
     boolean locked = true;
     Optional<AwsFailure> failure = Optional.empty();
     boolean seesTagged = true;
+
+    /// The node name of the server on an instance.
+    UnaryOperator<String> nameOf = id -> id;
+
     final List<Instance> instances =
             new ArrayList<>(List.of(Instance.server("i-1"), Instance.server("i-2"), Instance.server("i-3")));
 
@@ -178,7 +183,10 @@ final class LostClusterWorld {
                 members.stream().map(LostClusterWorld::raftId).collect(Collectors.toSet()),
                 answering.stream()
                         .map(instance -> new Server(
-                                instance.id(), raftId(instance), instance.age().map(NOW::minus)))
+                                nameOf.apply(instance.id()),
+                                instance.id(),
+                                raftId(instance),
+                                instance.age().map(NOW::minus)))
                         .toList(),
                 Set.of(),
                 Optional.of(failure.<DescribeInstancesResult>map(it -> it)

@@ -41,6 +41,26 @@ final class RestoreGuardTest {
     }
 
     @Test
+    void restoresIntoServersWithNamesOfTheirOwn() {
+        LostClusterWorld world = new LostClusterWorld();
+        world.nameOf = id -> "stack-" + id;
+
+        assertInstanceOf(Restore.class, RestoreGuard.decide(world.observed()));
+    }
+
+    @Test
+    void takesNoLivingClusterForLostBecauseANewServerHasOneOfItsNames() {
+        LostClusterWorld world = new LostClusterWorld();
+        world.others.put("i-old1", State.RUNNING);
+        world.nameOf = id -> id.replace("i-", "i-old");
+
+        RestoreDecision decision = RestoreGuard.decide(world.observed());
+
+        assertEquals(
+                Reason.LIVING_CLUSTER, assertInstanceOf(Blocked.class, decision).reason());
+    }
+
+    @Test
     void takesAnEmptyStoreForThatOfANewCluster() {
         LostClusterWorld world = new LostClusterWorld();
         world.snapshots.clear();
