@@ -1,6 +1,8 @@
 package consul.launcher.recovery;
 
 import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.NodeInstance;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import java.util.Comparator;
@@ -9,8 +11,8 @@ import java.util.Optional;
 
 /// What a Consul agent says of itself, asked directly.
 ///
-/// @param name what it calls itself, never derived from its address: the EC2 instance id, where the launcher named
-///     it
+/// @param name the id of its EC2 instance, as [NodeInstance] finds it; its node name if it names no instance. Never
+///     derived from its address
 /// @param raftId its node id; empty text of a client agent, which holds no raft state
 /// @param address `ip:port` of its raft
 /// @param raft its raft log and the latest configuration in it, committed or not
@@ -22,7 +24,7 @@ record AgentReport(String name, String raftId, String address, RaftStats raft, S
 
     static AgentReport of(AgentSelf self, String leader) {
         return new AgentReport(
-                self.nodeName(),
+                NodeInstance.of(self).orElse(self.nodeName()),
                 self.server() ? self.nodeId() : "",
                 self.member().raftAddress(),
                 self.raft().orElse(BLANK),
@@ -42,6 +44,11 @@ record AgentReport(String name, String raftId, String address, RaftStats raft, S
 
     AgentReport withName(String other) {
         return new AgentReport(other, raftId, address, raft, leader);
+    }
+
+    /// Whether this is the answer of that member of the gossip pool.
+    boolean isFrom(Member member) {
+        return member.id().equals(Optional.of(raftId)) && member.raftAddress().equals(address);
     }
 
     List<RaftServer> voters() {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The cluster's Consul agents, as far as recovery asks them.
 public interface Agents {
@@ -17,6 +18,12 @@ public interface Agents {
     ApiAnswer<List<Member>> members();
 
     ApiAnswer<AgentReport> self();
+
+    /// The instance in a server's node metadata, as the own agent's copy of the catalog has it.
+    Optional<String> registeredInstance(Member server);
+
+    /// Makes the own agent take a raft snapshot, which needs no leader.
+    ApiAnswer<?> takeSnapshot();
 
     /// Asks other agents what they say of themselves, all at once.
     ///

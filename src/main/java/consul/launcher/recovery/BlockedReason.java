@@ -39,7 +39,7 @@ enum BlockedReason {
             "find the instances behind the raft ids {} yourself; if they are gone for good, write raft/peers.json by"
                     + " hand (docs/recovery.md)"),
     NOT_AN_INSTANCE(
-            "a voter's node name is no EC2 instance id, so it can't be proven dead",
+            "a voter never told which EC2 instance it runs on, so it can't be proven dead",
             "bring {} back; if they are gone for good, write raft/peers.json by hand (docs/recovery.md)"),
     MAY_COME_BACK(
             "a voter's instance is stopped or on its way down and may come back with its disk",
@@ -55,7 +55,7 @@ enum BlockedReason {
             "an instance was seen terminated, but not yet twice at least 30 s apart", "nothing: {} is looked at again"),
     CONTRADICTION(
             "an instance that was proven dead has answered",
-            "find out who calls itself {}: two servers must not share a name"),
+            "find out who claims to run on {}, by its node metadata instance-id or else by its node name"),
     NO_ANSWER(
             "an instance that could hold raft state did not answer",
             "make Consul on {} answer at its HTTP port, or terminate the instance; if it is no server, take the tag"
@@ -73,6 +73,11 @@ enum BlockedReason {
     APPLY_FAILED(
             "the plan could not be written, Consul runs with the old state",
             "check space and permissions of the data directory: {}"),
+    FATAL_PLAN(
+            "Consul died of this plan, so it isn't applied again, and Consul runs with the old state",
+            "read Consul's log. A panic means a value near 512 KiB in the raft log: for each dead voter start an"
+                    + " empty server with its id as -node-id, by the steps in docs/recovery.md. After another cause,"
+                    + " such as too little memory, mend it and delete {}"),
     VERIFY_FAILED(
             "the plan was applied, but the cluster is not as planned",
             "read Consul's log; the raft state from before is in {}");

@@ -65,13 +65,9 @@ record ClusterSnapshot(
         return holders;
     }
 
-    /// Every node name that a raft id is or ever was seen under, by what servers say of themselves; never by
-    /// address.
+    /// Every instance that a raft id is or ever was seen on, and its node name where the instance isn't known.
     Set<String> namesOf(String raftId) {
         Set<String> names = new TreeSet<>(ledger.namesOf(raftId));
-        members.stream()
-                .filter(member -> member.id().filter(raftId::equals).isPresent())
-                .forEach(member -> names.add(member.name()));
         answers.stream().filter(answer -> answer.raftId().equals(raftId)).forEach(answer -> names.add(answer.name()));
         if (self.filter(own -> own.raftId().equals(raftId)).isPresent()) {
             names.add(instanceId);
@@ -102,7 +98,7 @@ record ClusterSnapshot(
 
     private MayLive unproven(String name) {
         if (!InstanceId.isOne(name)) {
-            return new MayLive(BlockedReason.NOT_AN_INSTANCE, name, "'" + name + "' is no EC2 instance id");
+            return new MayLive(BlockedReason.NOT_AN_INSTANCE, name, "no node metadata instance-id was seen of " + name);
         }
         return switch (ec2.byId()) {
             case AwsFailure failure -> new MayLive(BlockedReason.EC2, failure.detail(), failure.message());

@@ -3,10 +3,12 @@ package consul.launcher.recovery;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.StateClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +33,16 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     @Override
     public ApiAnswer<AgentReport> self() {
         return report(own);
+    }
+
+    @Override
+    public Optional<String> registeredInstance(Member server) {
+        return new StateClient(own).registeredInstance(server);
+    }
+
+    @Override
+    public ApiAnswer<?> takeSnapshot() {
+        return own.takeLocalSnapshot();
     }
 
     @Override

@@ -9,8 +9,8 @@ import java.util.Optional;
 /// What EC2 answered in one poll of the cluster.
 ///
 /// @param at when the last answer of it was complete: what it calls terminated was dead by then
-/// @param byId the own instance, every server of every known raft configuration by every name it was seen under,
-///     every server in gossip and every instance of `tagged`
+/// @param byId the own instance, every server of every known raft configuration and in gossip by every instance it was
+///     seen on, and every instance of `tagged`
 /// @param tagged every instance that carries the cluster's tag, in any state
 record Ec2Round(Instant at, DescribeInstancesResult byId, DescribeInstancesResult tagged) {
 

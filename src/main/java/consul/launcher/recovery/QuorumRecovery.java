@@ -59,6 +59,11 @@ public class QuorumRecovery {
     private final InstantSource clock;
     private final Log log;
     private final SnapshotCollector collector;
+    private final Agents agents;
+    private final CoverageLog coverage;
+    private final FatalPlans fatalPlans;
+
+    private RaftCheckpoint checkpoint;
 
     private boolean opened;
 
@@ -105,6 +110,10 @@ public class QuorumRecovery {
         this.clock = clock;
         this.log = log;
         this.collector = new SnapshotCollector(settings, instanceId, files, agents, ec2, clock, this::warnOnce);
+        this.agents = agents;
+        this.coverage = new CoverageLog(log);
+        this.fatalPlans = new FatalPlans(files, log);
+        this.checkpoint = new RaftCheckpoint(agents);
     }
 
     /// The regular poll, every 4 seconds, every second while there is no leader. Blocks while facts are gathered,
@@ -170,6 +179,7 @@ public class QuorumRecovery {
             } else if (collector.isRefused()) {
                 nextRefresh = clock.instant().plus(REFUSED_INTERVAL);
             }
+            coverage.update(collector.gaps());
         }
         collector.watchLog(leader, contact);
         if (!collector.hasUnproven()) {
@@ -192,6 +202,7 @@ public class QuorumRecovery {
         reported = "";
         hasServerState = false;
         nextRefresh = Instant.MIN;
+        checkpoint = new RaftCheckpoint(agents);
         warnings.clear();
     }
 
@@ -218,6 +229,10 @@ public class QuorumRecovery {
         if (leaderlessSince.isEmpty()) {
             leaderlessSince = Optional.of(now);
             nextClusterPoll = now;
+        }
+        boolean outlastsElection = !now.isBefore(leaderlessSince.get().plus(RecoverySettings.LEAST_CONFIRMATION));
+        if (outlastsElection && collector.hasHadLeader()) {
+            checkpoint.take();
         }
         Instant confirmed = leaderlessSince.get().plus(settings.confirmation());
         if (!now.isBefore(confirmed)) {
@@ -251,6 +266,9 @@ public class QuorumRecovery {
         Decision decision;
         try {
             decision = decide(collector.collect(running));
+            if (decision instanceof Decision.Recover(RecoveryPlan plan)) {
+                decision = fatalPlans.objection(plan.hash()).orElse(decision);
+            }
         } catch (IOException | RuntimeException | Error e) {
             decision = failed(BlockedReason.NOT_GATHERED, "", e);
         }
@@ -298,6 +316,7 @@ public class QuorumRecovery {
     private void apply(RecoveryPlan plan, String ordered) {
         BlockedReason step = BlockedReason.STOP_FAILED;
         try {
+            checkpoint.retryIfDenied();
             // Copying can take minutes: the agent is asked all the while, since a gap begins the confirmation anew.
             files.prepareBackup(plan.hash(), () -> {
                 collector.hasLeader();
@@ -330,7 +349,7 @@ public class QuorumRecovery {
             files.apply(plan.hash(), plan.peersJson(), clock);
             log.warn("the raft state from before is in " + plan.backupDirectory() + "; starting Consul with plan "
                     + plan.hash());
-            control.start();
+            control.start(exitCode -> fatalPlans.takeBackAfterExit(plan.hash(), exitCode));
             running = true;
             long lastIndex =
                     collector.self().map(self -> self.raft().lastIndex()).orElse(0L);
@@ -377,8 +396,18 @@ public class QuorumRecovery {
         });
     }
 
-    private void verify(Verification applied) {
+    private void verify(Verification applied) throws IOException {
         RecoveryPlan plan = applied.plan();
+        Optional<Decision> fatal = fatalPlans.objection(plan.hash());
+        if (fatal.isPresent()) {
+            verification = Optional.empty();
+            attempt(
+                    "the audit log can't be written",
+                    () -> record("plan " + plan.hash() + " failed: Consul died of it"));
+            say(log::error, fatal.get());
+            stoppedForNothing();
+            return;
+        }
         String missing = missing(applied);
         if (missing.isEmpty()) {
             closePlan("plan " + plan.hash() + " is verified: there is a leader, every entry up to "
@@ -441,7 +470,9 @@ public class QuorumRecovery {
             return;
         }
         reported = decision.key();
-        String text = decision instanceof Decision.Recover(RecoveryPlan plan) ? plan.text() : decision.line() + "\n";
+        String text = decision instanceof Decision.Recover(RecoveryPlan plan)
+                ? plan.text() + checkpoint.warning()
+                : decision.line() + "\n";
         report(Optional.empty(), text);
         text.lines().filter(line -> !line.isEmpty()).forEach(level);
     }

@@ -55,7 +55,9 @@ public final class RecoveryFiles {
     /// The file before it has its name: beside its place, since `raft` may be on another volume.
     private static final String UNNAMED_PEERS = "raft/peers.json.launcher";
 
-    private static final Pattern APPLIED = Pattern.compile("consul-launcher recovery (\\S+) START\n");
+    /// An earlier release also wrote the steps COPY and WRITE, in which Consul wasn't started yet.
+    private static final Pattern JOURNAL_LINE = Pattern.compile("consul-launcher recovery (\\w+) (COPY|WRITE|START)\n");
+
     private static final Pattern PEER_ID = Pattern.compile("\"id\": \"([^\"]+)\"");
 
     /// The origin of `raft/peers.json`.
@@ -69,6 +71,9 @@ public final class RecoveryFiles {
 
     /// What the data directory says about itself.
     record DataState(String path, Optional<String> owner, PeersFile peersFile) {}
+
+    /// The step that the application of a plan has reached.
+    record Journal(String hash, String step) {}
 
     private final DataFiles files;
 
@@ -243,8 +248,13 @@ public final class RecoveryFiles {
 
     /// The hash of the plan that Consul was about to start with, or has started with, and that isn't verified yet.
     Optional<String> applied() throws IOException {
-        Matcher journal = APPLIED.matcher(intact(JOURNAL));
-        return journal.matches() ? Optional.of(journal.group(1)) : Optional.empty();
+        return journal().filter(journal -> journal.step().equals("START")).map(Journal::hash);
+    }
+
+    /// Empty if there is none, or a damaged one.
+    Optional<Journal> journal() throws IOException {
+        Matcher line = JOURNAL_LINE.matcher(intact(JOURNAL));
+        return line.matches() ? Optional.of(new Journal(line.group(1), line.group(2))) : Optional.empty();
     }
 
     Set<String> plannedIds() throws IOException {
@@ -273,7 +283,7 @@ public final class RecoveryFiles {
 
     /// Why an operator must decide before Consul starts; empty if [#settleInterrupted] can.
     public Optional<String> undecidable() throws IOException {
-        return peersFile() == PeersFile.STRAY && applied().isEmpty() && files.exists(JOURNAL)
+        return peersFile() == PeersFile.STRAY && journal().isEmpty() && files.exists(JOURNAL)
                 ? Optional.of(path(JOURNAL) + " is damaged, so it isn't known who wrote " + path(PEERS)
                         + ": delete the journal if you wrote that file, or the file if you didn't")
                 : Optional.empty();
@@ -291,12 +301,14 @@ public final class RecoveryFiles {
         }
         PeersFile peers = peersFile();
         boolean applied = applied().isPresent();
-        boolean damaged = !applied && files.exists(JOURNAL);
+        Optional<Journal> journal = journal();
+        boolean damaged = journal.isEmpty() && files.exists(JOURNAL);
         if (peers == PeersFile.ABSENT && applied) {
             log.warn("a quorum recovery was cut off after Consul took it in: it is verified once Consul runs");
             return;
         }
         if (peers == PeersFile.OURS) {
+            applied().ifPresent(new FatalPlans(this, log)::noteCutOff);
             log.warn("a quorum recovery was cut off before Consul took it in: " + path(PEERS)
                     + " is taken back, Consul starts as before");
         } else if (damaged) {
@@ -306,5 +318,8 @@ public final class RecoveryFiles {
             log.warn("a quorum recovery was cut off before it changed anything: Consul starts as before");
         }
         takeBack();
+        if (journal.isPresent()) {
+            discardBackup(journal.get().hash());
+        }
     }
 }

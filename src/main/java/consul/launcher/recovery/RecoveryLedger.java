@@ -26,8 +26,8 @@ import java.util.TreeSet;
 ///
 /// @param proofs by instance id, permanent
 /// @param seen instances that were seen terminated once so far, and when
-/// @param names by raft id, every node name that it was ever seen under: more than one where a disk moved. Never
-///     learnt from an address
+/// @param names by raft id, every instance that it was ever seen on: more than one where a disk moved. An entry that is
+///     no instance id, such as a node name, stands for an unknown instance. Never learnt from an address
 /// @param listed the latest time during which the tag was listed without a long gap
 /// @param completeAt until when the own log is known to be complete: by [LogCompleteness], or at least until the own
 ///     raft id was made up
@@ -124,6 +124,39 @@ record RecoveryLedger(
         its.add(name);
         learnt.put(raftId, its);
         return new RecoveryLedger(proofs, seen, learnt, listed, completeAt);
+    }
+
+    /// Adds where a server runs now, in the place of any unknown instance.
+    RecoveryLedger locate(String raftId, String name) {
+        RecoveryLedger located = learn(raftId, name);
+        for (String earlier : namesOf(raftId)) {
+            if (!earlier.equals(name) && !InstanceId.isOne(earlier)) {
+                located = located.forget(raftId, earlier);
+            }
+        }
+        return located;
+    }
+
+    RecoveryLedger forget(String raftId, String name) {
+        if (!namesOf(raftId).contains(name)) {
+            return this;
+        }
+        Set<String> its = new TreeSet<>(namesOf(raftId));
+        its.remove(name);
+        Map<String, Set<String>> left = new TreeMap<>(names);
+        left.put(raftId, its);
+        return new RecoveryLedger(proofs, seen, left, listed, completeAt);
+    }
+
+    /// Whether EC2 could prove this server dead.
+    boolean knowsInstance(String raftId) {
+        Set<String> its = namesOf(raftId);
+        return !its.isEmpty() && its.stream().allMatch(InstanceId::isOne);
+    }
+
+    /// Whether EC2 has said so, once or twice.
+    boolean wasTerminated(String instanceId) {
+        return proofs.containsKey(instanceId) || seen.containsKey(instanceId);
     }
 
     RecoveryLedger complete(Instant at) {

@@ -1,5 +1,6 @@
 package consul.launcher.recovery;
 
+import consul.launcher.config.InstanceId;
 import consul.launcher.consul.RaftServer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -110,7 +111,7 @@ record RecoveryPlan(
         return holders.stream().map(AgentReport::raftId).collect(Collectors.toSet());
     }
 
-    /// Every survivor's node name, in the order in which the plan is to be applied: the voter first.
+    /// Every survivor's instance, in the order in which the plan is to be applied: the voter first.
     List<String> survivors() {
         return holders.stream().map(AgentReport::name).toList();
     }
@@ -160,6 +161,11 @@ record RecoveryPlan(
     }
 
     private String byLauncher() {
+        if (!InstanceId.isOne(survivors().getFirst())) {
+            return "no: " + survivors().getFirst()
+                    + " has no launcher that knows its instance; run consul snapshot save"
+                    + " -stale FILE there, then give it one or take these steps yourself";
+        }
         if (!isVoterHere()) {
             return "in mode auto by that of " + survivors().getFirst() + "; this server then follows it";
         }

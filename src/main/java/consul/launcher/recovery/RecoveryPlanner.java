@@ -1,10 +1,8 @@
 package consul.launcher.recovery;
 
 import consul.launcher.config.InstanceId;
-import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.ec2.AwsFailure;
-import consul.launcher.ec2.DescribeInstancesResult.Instances;
 import consul.launcher.recovery.ClusterSnapshot.LeaderSeen;
 import consul.launcher.recovery.ClusterSnapshot.MayLive;
 import consul.launcher.recovery.ClusterSnapshot.Refusal;
@@ -14,13 +12,11 @@ import consul.launcher.recovery.Decision.NotNeeded.Why;
 import consul.launcher.recovery.Decision.Recover;
 import consul.launcher.recovery.RecoveryPlan.ByHand;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Decides whether a lost quorum may be recovered, and how: a ladder of guards. The first guard that isn't
@@ -154,34 +150,9 @@ final class RecoveryPlanner {
         return Optional.empty();
     }
 
-    /// I2: every server that could hold raft state has answered or is proven dead. Those are the instances with the
-    /// tag, the living servers in gossip, and every server of every holder's configuration under every name that it
-    /// was seen by.
+    /// I2: every server that could hold raft state has answered or is proven dead.
     private Optional<Decision> worldOpen() {
-        Set<String> names = new TreeSet<>();
-        List<MayLive> silent = new ArrayList<>();
-        if (snapshot.ec2().tagged() instanceof Instances tagged) {
-            tagged.all().forEach(instance -> names.add(instance.id()));
-        }
-        snapshot.members().stream().filter(Member::isLiveServer).forEach(member -> names.add(member.name()));
-        Set<String> raftIds = new TreeSet<>(holderIds);
-        holders.forEach(holder -> holder.raft().configuration().forEach(server -> raftIds.add(server.id())));
-        for (String raftId : raftIds) {
-            Set<String> its = snapshot.namesOf(raftId);
-            names.addAll(its);
-            if (its.isEmpty()) {
-                snapshot.mayLive(raftId).ifPresent(silent::add);
-            }
-        }
-        names.remove(snapshot.instanceId());
-        snapshot.answers().forEach(answer -> names.remove(answer.name()));
-        for (String name : names) {
-            snapshot.instanceMayLive(name)
-                    .map(it -> it.reason() == BlockedReason.ALIVE
-                            ? new MayLive(BlockedReason.NO_ANSWER, name, it.detail() + ", but it did not answer")
-                            : it)
-                    .ifPresent(silent::add);
-        }
+        List<MayLive> silent = new ClosedWorld(snapshot).missing();
         return silent.isEmpty() ? Optional.empty() : blockedBy(silent);
     }
 

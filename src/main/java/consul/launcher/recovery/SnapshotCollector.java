@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Gathers a [ClusterSnapshot] from the own agent, the other ones, EC2 and the data directory, and keeps the
 /// ledger.
@@ -66,6 +67,11 @@ final class SnapshotCollector {
     private Optional<AgentReport> self = Optional.empty();
     private List<Member> members = List.of();
     private Instant nextReport = Instant.MIN;
+
+    private final ServerInstances instances = new ServerInstances();
+    private CoverageGaps gaps = CoverageGaps.NONE;
+    private List<Member> surveyed = List.of();
+    private boolean repeatsSurvey;
 
     private RecoveryLedger ledger = RecoveryLedger.EMPTY;
     private boolean kept = true;
@@ -128,10 +134,29 @@ final class SnapshotCollector {
         return leader;
     }
 
+    /// Whether EC2 may have a death to tell of: that of a failed server's instance, or of one that a living server's
+    /// disk has left. EC2 forgets it after an hour.
     boolean hasUnproven() {
-        return members.stream()
-                .anyMatch(member -> (member.status() == Member.Status.FAILED || member.status() == Member.Status.NONE)
-                        && ledger.proof(member.name()).isEmpty());
+        for (Member member : members) {
+            long unproven = ledger.namesOf(member.id().orElse("")).stream()
+                    .filter(name -> InstanceId.isOne(name) && ledger.proof(name).isEmpty())
+                    .count();
+            boolean failed = member.status() == Member.Status.FAILED || member.status() == Member.Status.NONE;
+            if ((failed && unproven > 0) || (member.isLiveServer() && unproven > 1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// As of the last [#refresh].
+    CoverageGaps gaps() {
+        return gaps;
+    }
+
+    /// Whether the own agent has heard from a leader since its start. Until then it hasn't applied its log.
+    boolean hasHadLeader() {
+        return self.isPresent() && self.get().raft().lastContact().isPresent();
     }
 
     /// Whether gossip has a server that doesn't live.
@@ -139,24 +164,39 @@ final class SnapshotCollector {
         return !members.stream().allMatch(Member::isLiveServer);
     }
 
-    /// Asks the own agent about gossip, and about itself if gossip has changed: a change of the servers shows there
-    /// first.
+    /// Asks the own agent about gossip. Asks it and the other servers about themselves if gossip has changed, since a
+    /// change of the servers shows there first.
     ///
     /// @param always whether to ask it about itself in any case
     /// @return whether it was asked about itself, and answered
     boolean refresh(boolean always) {
-        List<Member> before = members;
         refusals.clear();
         askMembers();
         if (!always
-                && members.equals(before)
+                && !repeatsSurvey
+                && members.equals(surveyed)
                 && self.isPresent()
                 && clock.instant().isBefore(nextReport)) {
             return false;
         }
         nextReport = clock.instant().plus(REPORT_INTERVAL);
         askSelf();
-        return self.isPresent();
+        if (self.isEmpty()) {
+            learnInstances(List.of(), _ -> Optional.empty());
+            return false;
+        }
+        surveyed = members;
+        ServerSurvey survey = ServerSurvey.take(agents, self.get(), members);
+        learnInstances(survey.answers(), agents::registeredInstance);
+        // Without a tag nothing is recovered, whatever the servers say.
+        gaps = settings.tag().isPresent() ? survey.gaps(ledger) : CoverageGaps.NONE;
+        // A server that is restarted with a launcher needn't show in gossip.
+        repeatsSurvey = !gaps.equals(CoverageGaps.NONE) && !survey.denied();
+        return true;
+    }
+
+    private void learnInstances(List<AgentReport> answers, Function<Member, Optional<String>> catalog) {
+        keep(instances.learn(ledger, members, answers, catalog));
     }
 
     /// Whether the own agent refused an answer when it was last asked. It logs each refusal as an error.
@@ -171,11 +211,6 @@ final class SnapshotCollector {
         } else if (answer instanceof ApiAnswer.Denied<List<Member>>(String rule)) {
             refusals.add(new Refusal(OWN_AGENT, rule));
         }
-        RecoveryLedger learnt = ledger;
-        for (Member member : members) {
-            learnt = learnt.learn(member.id().orElse(""), member.name());
-        }
-        keep(learnt);
     }
 
     ApiAnswer<AgentReport> askSelf() {
@@ -260,7 +295,9 @@ final class SnapshotCollector {
     /// @throws IOException if the data directory can't be read
     ClusterSnapshot collect(boolean running) throws IOException {
         if (running) {
-            refresh(true);
+            refusals.clear();
+            askMembers();
+            askSelf();
             learnFromOwnId();
         }
         Ec2Round round = askEc2(running ? EC2_LIMIT : EC2_LIMIT_STOPPED);
@@ -278,6 +315,12 @@ final class SnapshotCollector {
                 refused.add(new Refusal(others.getOrDefault(address, address), rule));
             }
         });
+        List<AgentReport> withOwn = new ArrayList<>(answers);
+        self.ifPresent(withOwn::add);
+        boolean hasCatalog = running && hasHadLeader();
+        learnInstances(withOwn, hasCatalog ? agents::registeredInstance : _ -> Optional.empty());
+        Ec2Round.trusted(round.byId(), instanceId)
+                .ifPresent(listed -> keep(ServerInstances.forgetMereNames(ledger, members, withOwn, listed)));
         return new ClusterSnapshot(
                 clock.instant(),
                 settings,
@@ -311,7 +354,10 @@ final class SnapshotCollector {
         if (tagged instanceof Instances found) {
             found.all().forEach(instance -> ids.add(instance.id()));
         }
-        members.forEach(member -> ids.add(member.name()));
+        for (Member member : members) {
+            ids.add(member.name());
+            ids.addAll(ledger.namesOf(member.id().orElse("")));
+        }
         self.ifPresent(own -> own.raft().configuration().forEach(server -> ids.addAll(ledger.namesOf(server.id()))));
         ids.removeIf(name -> !InstanceId.isOne(name));
         Duration left = within.minus(Duration.between(asked, clock.instant()));
@@ -335,24 +381,20 @@ final class SnapshotCollector {
         if (round.tagged() instanceof Instances found) {
             found.all().forEach(one -> one.address().ifPresent(address -> names.put(address, one.id())));
         }
-        members.stream().filter(Member::isLiveServer).forEach(member -> names.put(member.address(), member.name()));
         names.values().removeIf(instanceId::equals);
+        members.stream().filter(Member::isLiveServer).forEach(member -> names.put(member.address(), member.name()));
         self.ifPresent(own -> names.remove(Member.host(own.address())));
         return names;
     }
 
     private Map<String, ApiAnswer<AgentReport>> ask(Map<String, String> others, Duration within) {
         Map<String, ApiAnswer<AgentReport>> answers = agents.ask(others.keySet(), within);
-        RecoveryLedger learnt = ledger;
         for (ApiAnswer<AgentReport> answer : answers.values()) {
-            if (answer instanceof ApiAnswer.Ok<AgentReport>(AgentReport it)) {
-                learnt = learnt.learn(it.raftId(), it.name());
-                if (!it.leader().isEmpty()) {
-                    leaders.put(it.name(), new LeaderSeen(it.name(), it.leader(), clock.instant()));
-                }
+            if (answer instanceof ApiAnswer.Ok<AgentReport>(AgentReport it)
+                    && !it.leader().isEmpty()) {
+                leaders.put(it.name(), new LeaderSeen(it.name(), it.leader(), clock.instant()));
             }
         }
-        keep(learnt);
         return answers;
     }
 

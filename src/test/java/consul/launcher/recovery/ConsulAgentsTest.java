@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
 import consul.launcher.testkit.FakeAgent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConsulAgentsTest {
 
@@ -77,5 +82,32 @@ final class ConsulAgentsTest {
                 ApiAnswer.Unreachable.class,
                 agents.ask(Set.of("10.0.0.9"), LIMIT).get("10.0.0.9"));
         assertEquals(Map.of(), agents.ask(Set.of(), LIMIT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stack-17, i-0000000d, i-0000000d",
+        "i-0000000b, i-0000000d, i-0000000d",
+        "i-0000000b, nonsense, i-0000000b",
+        "stack-17, '', stack-17"
+    })
+    void knowsAnInstanceByMetadataBeforeTheName(String name, String metadata, String known) {
+        Member member = other.as(Member.Status.ALIVE);
+        AgentSelf self = new AgentSelf(
+                name, "id-b", "dc1", "1.8.7", true, member, Map.of("instance-id", metadata), Optional.empty());
+
+        assertEquals(known, AgentReport.of(self, "").name());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"id-b, i-0000000d", "id-of-a-namesake, ''"})
+    void believesTheCatalogOnlyForTheSameNodeId(String id, String instance) {
+        own.keys.put(
+                "/v1/catalog/node/" + other.name,
+                "{\"Node\": {\"ID\": \"" + id + "\", \"Meta\": {\"instance-id\": \"i-0000000d\"}}}");
+
+        assertEquals(
+                instance,
+                agents.registeredInstance(other.as(Member.Status.FAILED)).orElse(""));
     }
 }

@@ -79,7 +79,7 @@ class DecisionTableTest {
             newcomers founded a cluster              | drill: of d de                                     | SECOND_CLUSTER[i-0000000c, i-0000000d]
             blank, with a survivor elsewhere         | c: blank c, of a abd, dead b, dead d               | NOT_A_HOLDER
             a living voter re-uses a dead one's IP   | abc: dead a, answers bba                           | QUORUM_ANSWERS
-            a newcomer re-uses a dead one's IP       | drill: empty dda                                   | recover
+            a newcomer re-uses a dead one's IP       | drill: empty dda, seen dda                         | recover
             a disk was copied                        | drill: answers dcd                                 | DUPLICATE_IDENTITY
             I1 a dead voter's disk answers elsewhere | drill: answers dbd                                 | QUORUM_ANSWERS
             I1 it was seen where it may live         | drill: running d, seen dbd                         | ALIVE[i-0000000d]
@@ -189,6 +189,7 @@ class DecisionTableTest {
                         BlockedReason.NOT_GATHERED,
                         BlockedReason.STOP_FAILED,
                         BlockedReason.APPLY_FAILED,
+                        BlockedReason.FATAL_PLAN,
                         BlockedReason.VERIFY_FAILED),
                 missing);
     }

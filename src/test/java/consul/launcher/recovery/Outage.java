@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// The server `a` with two others, `b` and `c`, for the procedure: agents, EC2, files and Consul's process are what
@@ -64,6 +65,15 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     List<Member> members = new ArrayList<>();
     Runnable onAskedForLeader = () -> {};
     int askedSelf;
+
+    /// The instances in the catalog, by node name.
+    final Map<String, String> catalog = new HashMap<>();
+
+    /// Whether the log has an entry that Consul dies of in a recovery. A snapshot ends that.
+    boolean hasSplitEntry;
+
+    boolean maySnapshot = true;
+    int panics;
 
     final Map<String, State> instances = new TreeMap<>();
     Optional<AwsFailure> failure = Optional.empty();
@@ -126,8 +136,8 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     void fail(String letter) {
-        members.replaceAll(it -> it.name().equals(instance(letter))
-                ? Scene.member(it.name(), id(letter), address(letter), Member.Status.FAILED)
+        members.replaceAll(it -> it.id().equals(Optional.of(id(letter)))
+                ? Scene.member(it.name(), id(letter), it.raftAddress(), Member.Status.FAILED)
                 : it);
         reports.remove(letter);
     }
@@ -243,6 +253,20 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     @Override
+    public Optional<String> registeredInstance(Member server) {
+        return Optional.ofNullable(catalog.get(server.name()));
+    }
+
+    @Override
+    public ApiAnswer<?> takeSnapshot() {
+        if (!maySnapshot) {
+            return new ApiAnswer.Denied<>("acl = \"write\"");
+        }
+        hasSplitEntry = false;
+        return new ApiAnswer.Ok<>("");
+    }
+
+    @Override
     public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
         for (String letter : List.of("b", "c", "d")) {
@@ -288,6 +312,17 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
         did.add("stop");
         runs = false;
         onStop.run();
+    }
+
+    @Override
+    public void start(IntPredicate restart) throws IOException {
+        if (hasSplitEntry) {
+            panics++;
+            if (!restart.test(2)) {
+                return;
+            }
+        }
+        start();
     }
 
     @Override

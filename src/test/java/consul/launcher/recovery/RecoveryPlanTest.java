@@ -69,6 +69,7 @@ class RecoveryPlanTest {
                 hash,
                 Scene.drill()
                         .own(it -> Scene.report(it.name(), it.raftId(), "10.0.0.13:8300", it.raft()))
+                        .reaped("c")
                         .plan()
                         .hash());
     }

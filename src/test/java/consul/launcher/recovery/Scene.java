@@ -67,7 +67,6 @@ final class Scene {
             configuration.add(server(letter, true));
             gossip(letter, Member.Status.ALIVE);
             state(letter, State.RUNNING);
-            ledger = ledger.learn(id(letter), instance(letter));
         }
         instanceId = instance(own);
         self = Optional.of(report(own, raft(5, 100)));
@@ -191,6 +190,7 @@ final class Scene {
 
     Scene member(String letter, Member member) {
         members.put(letter, member);
+        ledger = ledger.learn(member.id().orElseThrow(), member.name());
         return this;
     }
 

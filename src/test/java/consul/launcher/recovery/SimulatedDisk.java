@@ -30,6 +30,10 @@ final class SimulatedDisk {
     }
 
     final String raftId;
+
+    /// The node name of its last start; empty before the first.
+    String nodeName = "";
+
     long term;
     final List<Entry> log = new ArrayList<>();
     private final List<Integer> configs = new ArrayList<>();

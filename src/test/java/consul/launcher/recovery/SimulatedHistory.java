@@ -35,6 +35,7 @@ final class SimulatedHistory {
     private final SimulatedRaft raft;
     private final Story story;
     private final List<SimulatedServer> ups = new ArrayList<>();
+    private final SimulatedNaming naming;
     private long shift;
 
     SimulatedHistory(long seed, Weakness weakness) {
@@ -73,6 +74,7 @@ final class SimulatedHistory {
             RecoverySettings wanted,
             Optional<Integer> apart) {
         this.random = random;
+        this.naming = SimulatedNaming.of(seed, apart.isEmpty());
         this.weakness = weakness;
         this.cloud = new SimulatedEc2(random);
         this.oracle = new Oracle(seed, cloud.servers, wanted);
@@ -99,6 +101,7 @@ final class SimulatedHistory {
 
     SimulatedServer launch(SimulatedDisk disk, int group) {
         SimulatedServer server = cloud.launch(disk, now, group);
+        naming.name(server, launchers.size());
         launchers.add(new SimulatedLauncher(server, this));
         return server;
     }
@@ -152,7 +155,7 @@ final class SimulatedHistory {
             for (SimulatedServer other : ups) {
                 if (server.reaches(other)) {
                     server.gossip.put(
-                            other.id, new SimulatedServer.Known(other, other.disk.raftId, other.address, true, now));
+                            other.name, new SimulatedServer.Known(other, other.disk.raftId, other.address, true, now));
                 }
             }
         }

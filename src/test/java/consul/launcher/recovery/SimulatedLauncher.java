@@ -112,9 +112,9 @@ final class SimulatedLauncher {
         return config;
     }
 
-    /// The regular poll of the own agent.
+    /// The regular poll of the own agent. A server without metadata is one of the official image, where nobody polls.
     void poll() {
-        if (run.filter(it -> !it.busy).isEmpty()) {
+        if (!server.hasMetadata || run.filter(it -> !it.busy).isEmpty()) {
             return;
         }
         Run current = run.get();
@@ -157,7 +157,7 @@ final class SimulatedLauncher {
                 disk.commit,
                 contact(of),
                 disk.config().slots());
-        return new AgentReport(of.id, disk.raftId, of.address, raft, leader(of));
+        return new AgentReport(of.hasMetadata ? of.id : of.name, disk.raftId, of.address, raft, leader(of));
     }
 
     private Optional<Duration> contact(SimulatedServer of) {
@@ -223,7 +223,7 @@ final class SimulatedLauncher {
         @Override
         public ApiAnswer<List<Member>> members() {
             List<Member> members = new ArrayList<>();
-            members.add(Scene.member(server.id, server.disk.raftId, server.address, Member.Status.ALIVE));
+            members.add(Scene.member(server.name, server.disk.raftId, server.address, Member.Status.ALIVE));
             server.gossip.forEach((name, known) -> members.add(Scene.member(
                     name,
                     known.raftId(),
@@ -236,6 +236,23 @@ final class SimulatedLauncher {
         public ApiAnswer<AgentReport> self() {
             requireAlive();
             return answer(server, report(server));
+        }
+
+        /// Half of the catalogs can't be read. The others lag behind: they have the first instance of that name.
+        @Override
+        public Optional<String> registeredInstance(Member member) {
+            if (history.cloud.servers.indexOf(server) % 2 == 0) {
+                return Optional.empty();
+            }
+            return history.cloud.servers.stream()
+                    .filter(other -> other.hasMetadata && other.name.equals(member.name()))
+                    .map(other -> other.id)
+                    .findFirst();
+        }
+
+        @Override
+        public ApiAnswer<?> takeSnapshot() {
+            return answer(server, "");
         }
 
         /// Consul's HTTP port answers whether the own Consul runs or not.

@@ -25,6 +25,11 @@ final class SimulatedServer {
     final String id;
     final long launched;
     boolean tagged = true;
+
+    /// Its node name, and whether its node metadata has its instance id.
+    String name = "";
+
+    boolean hasMetadata = true;
     String address;
     SimulatedDisk disk;
 
