@@ -7,6 +7,7 @@ import consul.launcher.recovery.OperatorOrders;
 import consul.launcher.recovery.RecoveryFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// `recovery status | plan | apply [--yes] [HASH]`: what the launcher that supervises this server found out about a
-/// lost quorum, and the order to apply its plan. That launcher does the work, as in mode `auto`.
+/// lost quorum, and the order to apply its plan. That launcher does the work, as in mode `auto`. Where none runs,
+/// `status` and `plan` show what the data directory holds.
 record RecoveryCommand(LauncherContext context) implements Subcommand {
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -35,17 +37,20 @@ record RecoveryCommand(LauncherContext context) implements Subcommand {
         RecoveryFiles files = new RecoveryFiles(AgentLocator.dataDirectory(
                 context.settings().container().dataDirectory().value(), context.proc()));
         OperatorOrders orders = new OperatorOrders(files, context.clock());
-        orders.absent().ifPresent(RecoveryCommand::fail);
-        if (DataDirectoryLock.take(files.data(), context.clock().instant()) instanceof DataDirectoryLock.Taken free) {
-            free.lock().close();
-            return fail("no launcher runs with the data directory " + files.data()
-                    + ": start its agent, in mode supervise, and ask again");
+        if (Files.notExists(files.data())) {
+            return fail("there is no data directory " + files.data()
+                    + ": run this in the server's container, with CONSUL_DATA_DIR as the agent has it");
+        }
+        Optional<String> unwatched = orders.absent().or(() -> noLauncher(files.data()));
+        if (unwatched.isPresent() && command.equals("apply")) {
+            return fail(unwatched.get());
         }
         try {
+            String report = unwatched.isPresent() ? unwatched.get() + "\n" + orders.lastReport() : orders.report();
             return switch (command) {
-                case "status" -> context.print(orders.status() + snapshots(files.data()));
+                case "status" -> context.print(orders.status() + report + snapshots(files.data()));
                 case "plan" -> {
-                    context.print(orders.report());
+                    context.print(report);
                     yield orders.planned().isPresent() ? 0 : 1;
                 }
                 default -> apply(orders, words.isEmpty() ? "" : words.getFirst(), yes);
@@ -57,6 +62,16 @@ record RecoveryCommand(LauncherContext context) implements Subcommand {
                     + ResourceLimits.describe(e)
                             .orElse("run this in the server's container, as the user that the launcher runs as"));
         }
+    }
+
+    /// Says that no launcher holds the data directory; empty if one does.
+    private Optional<String> noLauncher(Path data) {
+        if (!(DataDirectoryLock.take(data, context.clock().instant()) instanceof DataDirectoryLock.Taken free)) {
+            return Optional.empty();
+        }
+        free.lock().close();
+        return Optional.of("no launcher runs with the data directory " + data
+                + ": start its agent, in mode supervise, to get a current plan and to apply one");
     }
 
     private String snapshots(Path data) {
@@ -95,7 +110,8 @@ record RecoveryCommand(LauncherContext context) implements Subcommand {
                         + " is applied here; it is verified once a leader is elected, which needs the plan's"
                         + " voter: apply it there too\n");
             case NOTHING ->
-                fail("the launcher did not apply the plan: read its log, and consul-launcher recovery plan");
+                fail(
+                        "the launcher did not apply the plan, or took it back: read its log, and consul-launcher recovery plan");
         };
     }
 }

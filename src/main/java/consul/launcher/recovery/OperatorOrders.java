@@ -42,12 +42,8 @@ public record OperatorOrders(RecoveryFiles files, InstantSource clock) {
         NOTHING
     }
 
-    /// Why nothing can be said about a quorum here; empty if a launcher keeps, or kept, what it found out.
+    /// Why no quorum is watched here; empty if a launcher keeps, or kept, what it found out.
     public Optional<String> absent() {
-        if (Files.notExists(files.data())) {
-            return Optional.of("there is no data directory " + files.data()
-                    + ": run this in the server's container, with CONSUL_DATA_DIR as the agent has it");
-        }
         if (Files.notExists(files.data().resolve("raft"))) {
             return Optional.of("the data directory " + files.data()
                     + " holds no raft state: its agent is a client, which has no quorum to recover, or a server that"
@@ -91,6 +87,20 @@ public record OperatorOrders(RecoveryFiles files, InstantSource clock) {
                 })
                 + "\n";
         return withoutFractions(text);
+    }
+
+    /// What a launcher that no longer runs reported last; empty text if it left nothing.
+    public String lastReport() throws IOException {
+        Optional<String> report = files.read(RecoveryFiles.REPORT);
+        if (report.isPresent()) {
+            String text = LEADERLESS.matcher(report.get()).replaceFirst("there was no leader since $1");
+            return withoutFractions("as of " + text + "\n");
+        }
+        Optional<Instant> contact = files.completeAt();
+        if (contact.isPresent()) {
+            return withoutFractions("no report; last recorded contact with a leader: " + contact.get() + "\n");
+        }
+        return "";
     }
 
     private static long seconds(Instant from, Instant to) {
@@ -147,6 +157,7 @@ public record OperatorOrders(RecoveryFiles files, InstantSource clock) {
                 .count();
     }
 
+    /// What the data directory holds, as the paragraph above a report.
     public String status() throws IOException {
         return """
                 data directory  %s
@@ -154,15 +165,14 @@ public record OperatorOrders(RecoveryFiles files, InstantSource clock) {
                 peers.json      %s
                 journal         %s
                 %s
-                %s""".formatted(
+                """.formatted(
                         files.data(),
                         files.read(RecoveryFiles.OWNER).orElse("not known yet"),
                         files.peersFile(),
-                        files.applied()
-                                .map(hash -> "consul-launcher recovery " + hash + " START")
+                        files.journal()
+                                .map(it -> "consul-launcher recovery " + it.hash() + " " + it.step())
                                 .orElse("no plan is being applied"),
-                        proofs(),
-                        report());
+                        proofs());
     }
 
     private String proofs() throws IOException {

@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,12 +49,38 @@ final class RecoveryCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status", "plan", "apply --yes"})
-    void saysThatNoLauncherRuns(String words) throws IOException {
+    @ValueSource(strings = {"status", "plan"})
+    void showsWhatAStoppedServerLeft(String words) throws IOException {
         plan();
         launcher.close();
 
-        assertEquals(1, run("", words));
+        assertEquals(0, run("", words));
+
+        out.assertHas("no launcher runs with the data directory " + data);
+        out.assertHas("By hand: consul-launcher recovery apply " + HASH);
+    }
+
+    @Test
+    void claimsNothingAboutThePresentOfAStoppedServer() throws IOException {
+        launcher.close();
+        Files.writeString(data.resolve("launcher/complete"), Instant.EPOCH + "\n");
+        assertEquals(0, run("", "status"));
+        out.assertHas("last recorded contact with a leader: 1970-01-01T00:00:00Z");
+
+        Files.writeString(
+                data.resolve("launcher/report"),
+                "1970-01-01T00:00:00Z\nleaderless 1970-01-01T00:00:00Z 1970-01-01T00:01:00Z\n");
+        assertEquals(0, run("", "status"));
+        out.assertHas("there was no leader since 1970-01-01T00:00:00Z\n");
+        assertFalse(out.has("there is a leader") || out.has("the launcher decides"), out::toString);
+    }
+
+    @Test
+    void appliesNothingWhereNoLauncherRuns() throws IOException {
+        plan();
+        launcher.close();
+
+        assertEquals(1, run("", "apply --yes"));
 
         err.assertHas("no launcher runs with the data directory " + data + ": start its agent");
         assertEquals("", out.toString());
@@ -84,25 +108,31 @@ final class RecoveryCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            '.' | there is no data directory
             raft | holds no raft state: its agent is a client, which has no quorum to recover, or a server that\
              never started
             launcher | no launcher watches the quorum of
             """)
-    @DisplayName("F2: says what is wrong where there is nothing to tell of")
-    void saysWhatIsWrong(String missing, String said) throws IOException {
-        for (String each : List.of("raft", "launcher", DataDirectoryLock.NAME, ".")) {
-            if (missing.equals(".") || each.equals(missing)) {
-                Files.delete(data.resolve(each).normalize());
-            }
-        }
-        for (String command : List.of("status", "plan", "apply")) {
-            assertEquals(1, run("", command), command);
-            err.assertHas("[ERROR] launcher: ");
-            err.assertHas(said);
-            assertEquals("", out.toString());
-            err.clear();
-        }
+    void showsTheDirectoryOfAClientOrOfExecMode(String missing, String said) throws IOException {
+        Files.delete(data.resolve(missing));
+
+        assertEquals(0, run("", "status"));
+        out.assertHas("data directory  " + data);
+        out.assertHas(said);
+        out.clear();
+        assertEquals(1, run("", "plan"));
+        out.assertHas(said);
+        assertEquals(1, run("", "apply"));
+        err.assertHas(said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "plan", "apply"})
+    void failsWithoutADataDirectory(String command) {
+        line.variables.put("CONSUL_DATA_DIR", data.resolve("missing").toString());
+
+        assertEquals(1, run("", command));
+
+        err.assertHas("there is no data directory");
     }
 
     @Test
