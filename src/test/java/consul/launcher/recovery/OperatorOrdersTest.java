@@ -123,7 +123,7 @@ final class OperatorOrdersTest {
                                 Optional.empty())
                         .text());
 
-        String status = orders.status();
+        String status = orders.status() + orders.report();
 
         assertTrue(status.contains("written by      i-0000000a\n"), status);
         assertTrue(status.contains("peers.json      ABSENT\n"), status);

@@ -2,8 +2,14 @@ package consul.launcher.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Environment;
 import consul.launcher.config.Log;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
 import consul.launcher.recovery.RecoveryFiles.PeersFile;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
@@ -15,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +32,7 @@ final class RecoveryFilesConsulIT {
 
     private static final String ADDRESS = "127.0.42.1";
     private static final String HASH = "0123456789ab";
+    private static final String INSTANCE = "i-0000000a";
     private static final int CHANGES = 7;
 
     @TempDir
@@ -105,6 +113,42 @@ final class RecoveryFilesConsulIT {
         assertEquals(Optional.of(HASH), place.applied(), "to be verified");
     }
 
+    @Test
+    void isTakenInWithALargeValueInTheLogAfterASnapshot() throws IOException {
+        RecoveryFiles place = copied("large");
+        Path value = Files.writeString(home.resolve("value"), "x".repeat(512 * 1024));
+        try (Running running = agent(place.data())) {
+            awaitLeader(running);
+            consul.run(ADDRESS, "kv", "put", "large", "@" + value).exits(0);
+            assertInstanceOf(ApiAnswer.Ok.class, agents().takeSnapshot());
+        }
+        place.apply(HASH, peers, InstantSource.system());
+
+        try (Running running = agent(place.data())) {
+            awaitLeader(running);
+            String kept = consul.run(ADDRESS, "kv", "get", "large").stdout();
+            assertEquals(Files.readString(value), kept.strip());
+        }
+    }
+
+    @Test
+    void findsTheInstanceOfAServerInTheCatalog() throws IOException {
+        try (Running running = agent(home.resolve("data"))) {
+            awaitLeader(running);
+            Agents agents = agents();
+            Member server = agents.members().toOptional().orElseThrow().getFirst();
+
+            assertEquals(INSTANCE, Eventually.value(() -> "its metadata", () -> agents.registeredInstance(server)));
+        }
+    }
+
+    private static Agents agents() throws IOException {
+        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(Map.of()), _ -> {});
+        var address = new ConsulApiSettings.Address.Tcp(false, ADDRESS, 8500);
+        ConsulClient own = new ConsulClient(address, settings, Eventually.PATIENCE);
+        return new ConsulAgents(own, own::at);
+    }
+
     /// A leader that has just been elected may not have read its whole log yet.
     private void awaitWhatWasKept(String what) {
         Eventually.until(
@@ -125,7 +169,8 @@ final class RecoveryFilesConsulIT {
 
     private Running agent(Path data) {
         List<String> server = List.of("-server", "-bootstrap-expect=1", "-hcl=performance { raft_multiplier = 1 }");
-        return consul.command("agent", server, "-bind=" + ADDRESS, "-client=" + ADDRESS, "-data-dir=" + data)
+        String meta = "-node-meta=instance-id:" + INSTANCE;
+        return consul.command("agent", server, meta, "-bind=" + ADDRESS, "-client=" + ADDRESS, "-data-dir=" + data)
                 .start();
     }
 
