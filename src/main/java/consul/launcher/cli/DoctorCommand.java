@@ -27,6 +27,8 @@ import consul.launcher.ec2.Ec2Instance.State;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentitySource;
+import consul.launcher.recovery.ConsulAgents;
+import consul.launcher.recovery.CoverageCheck;
 import consul.launcher.recovery.RecoveryFiles;
 import consul.launcher.watch.Feature;
 import java.io.IOException;
@@ -373,8 +375,23 @@ final class DoctorCommand implements Subcommand {
             }
             ok("leader", leader);
             token(agent, AgentWatchFactory.features(role, settings));
+            if (AgentWatchFactory.features(role, settings).contains(Feature.RECOVERY)
+                    && settings.recovery().tag().isPresent()) {
+                recovery(agent);
+            }
         } catch (TlsException e) {
             problem("agent", String.valueOf(e.getMessage()), "correct the CONSUL_… variables");
+        }
+    }
+
+    private void recovery(ConsulClient agent) {
+        ApiAnswer<List<Problem>> answer = new CoverageCheck(new ConsulAgents(agent, agent::at)).problems();
+        if (!(answer instanceof ApiAnswer.Ok(List<Problem> problems))) {
+            skipped("recovery", "the servers can't be listed: " + answer.describe());
+        } else if (problems.isEmpty()) {
+            ok("recovery", "every server answers, and its EC2 instance is known");
+        } else {
+            problems.forEach(problem -> problem("recovery", problem));
         }
     }
 

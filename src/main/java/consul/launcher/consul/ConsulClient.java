@@ -305,10 +305,20 @@ public final class ConsulClient {
         return own.isEmpty() ? transfer("PUT", from, progress) : nodeId().then(_ -> transfer("PUT", from, progress));
     }
 
+    /// Makes this server take a raft snapshot of its own state, which needs no leader. The copy that it sends is
+    /// dropped.
+    public ApiAnswer<Path> takeLocalSnapshot() {
+        return transfer("GET", "/v1/snapshot?stale", Path.of("/dev/null"), _ -> {});
+    }
+
     private ApiAnswer<Path> transfer(String method, Path file, LongConsumer progress) {
+        return transfer(method, "/v1/snapshot", file, progress);
+    }
+
+    private ApiAnswer<Path> transfer(String method, String path, Path file, LongConsumer progress) {
         return answer(MANAGEMENT, 200, _ -> file, () -> {
             Session used = session();
-            HttpRequest request = new HttpRequest(method, used.url() + "/v1/snapshot", used.headers(), "");
+            HttpRequest request = new HttpRequest(method, used.url() + path, used.headers(), "");
             OkHttpAdapter http = used.http() instanceof OkHttpAdapter adapter
                     ? adapter
                     : new OkHttpAdapter(OkHttpAdapter.settings());

@@ -1,6 +1,7 @@
 package consul.launcher.process;
 
 import java.io.IOException;
+import java.util.function.IntPredicate;
 
 /// Stops a supervised Consul for a recovery and starts it again, while the launcher goes on. Both block, and are for
 /// one thread; if that thread ends in between, so does the launcher.
@@ -16,4 +17,11 @@ public interface AgentControl {
     ///
     /// @throws IOException if it can't be started; the launcher ends then
     void start() throws IOException;
+
+    /// Starts the same command again, where Consul may not survive its start.
+    ///
+    /// @param restart gets the exit code, on the supervisor's thread, if Consul ends by itself; true restarts it
+    default void start(IntPredicate restart) throws IOException {
+        start();
+    }
 }

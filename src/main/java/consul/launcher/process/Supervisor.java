@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
@@ -61,6 +62,9 @@ public final class Supervisor implements AgentControl {
     private Optional<Child> child = Optional.empty();
 
     private Optional<Recovery> recovery = Optional.empty();
+
+    /// Decides by the exit code whether a child that has ended by itself is started again.
+    private IntPredicate restart = _ -> false;
 
     /// What the launcher ends with, once that is known.
     private OptionalInt exitCode = OptionalInt.empty();
@@ -309,7 +313,10 @@ public final class Supervisor implements AgentControl {
         child.ifPresent(it -> it.guard().close());
         child = Optional.empty();
         deadline = NONE;
-        if (recovery.isEmpty()) {
+        boolean byItself = recovery.isEmpty() && stopSignal.isEmpty() && !deciding;
+        if (byItself && restart.test(code)) {
+            startAgain(new CompletableFuture<>());
+        } else if (recovery.isEmpty()) {
             if (!killed) {
                 SignalDeath.of(code, stopSignal).ifPresent(log::error);
             }
@@ -334,6 +341,12 @@ public final class Supervisor implements AgentControl {
     @Override
     public void start() throws IOException {
         await(this::startAgain);
+    }
+
+    @Override
+    public void start(IntPredicate restart) throws IOException {
+        events.add(() -> this.restart = restart);
+        start();
     }
 
     private void await(Consumer<CompletableFuture<Void>> request) throws IOException {

@@ -30,6 +30,8 @@ enum Scenario {
     FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
     FIVE_BY_HAND("5 servers, 3 terminated: the same plan on both survivors, applied by hand on one"),
     CLIENTS("a client whose every server was replaced finds the new ones"),
+    OWN_NAMES("3 servers with names of their own, one without a launcher at first: recovered, then restored"),
+    LARGE_VALUE("3 losses with a KV value of 512 KiB in the log: recovered by auto, by hand, and without a snapshot"),
     REFRESH("the autoscaling group replaces 3 servers, one at a time: the quorum is never lost"),
     REFRESH_HALF("it replaces 3 servers, two at a time"),
     REFRESH_FIVE("it replaces 5 servers, one at a time"),
@@ -82,6 +84,14 @@ enum Scenario {
             try (SnapshotDrill drill = new SnapshotDrill(stage)) {
                 drill.play(this);
             }
+            return;
+        }
+        if (this == OWN_NAMES) {
+            new OwnNamesDrill(stage).play();
+            return;
+        }
+        if (this == LARGE_VALUE) {
+            new LargeValueDrill(stage).play();
             return;
         }
         stage.form(servers());
