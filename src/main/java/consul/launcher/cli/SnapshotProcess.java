@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.AgentSettings;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
 import consul.launcher.config.SnapshotSettings;
@@ -35,7 +36,12 @@ record SnapshotProcess(Settings settings, Path data) implements SnapshotSchedule
         Map<String, String> variables = round.environment();
         variables.put("CONSUL_HTTP_ADDR", agent.address().toString());
         variables.put("CONSUL_DATA_DIR", data.toString());
-        return round.start();
+        // The tag may come from the agent's arguments, which the round doesn't get.
+settings.agent().tag().ifPresent(tag -> {
+variables.put(AgentSettings.TAG_KEY, tag.key());
+variables.put(AgentSettings.TAG_VALUE, tag.value());
+});
+return round.start();
     }
 
     @Override

@@ -75,7 +75,11 @@ public final class AgentWatch implements SupervisorListener {
             return Optional.empty();
         }
 
-        default Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
+        default Optional<FirstJoin> firstJoin(ConsulClient agent) {
+return Optional.empty();
+}
+
+default Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
             return Optional.empty();
         }
     }
@@ -122,7 +126,7 @@ public final class AgentWatch implements SupervisorListener {
     private volatile Optional<SnapshotSchedule> snapshots = Optional.empty();
     private @Nullable Quorum quorum;
     private boolean watchesLog;
-    private boolean ready;
+    private volatile boolean ready;
     private Duration waitedForLeader = Duration.ZERO;
     private int pollsWithoutLeader;
     private int pollsWithoutAnswer;
@@ -245,6 +249,7 @@ public final class AgentWatch implements SupervisorListener {
             Optional<TerminationNotices> notices = dependencies.notices();
             hooks = dependencies.hooks(client).orElse(null);
             snapshots = dependencies.snapshots(client);
+dependencies.firstJoin(client).ifPresent(this::startFirstJoin);
             while (!stopped) {
                 try {
                     AgentStatus status = pollReadiness(client);
@@ -278,7 +283,16 @@ public final class AgentWatch implements SupervisorListener {
         }
     }
 
-    private Duration pause() {
+    /// On a thread of its own, since EC2 or a server may take long to answer.
+private void startFirstJoin(FirstJoin join) {
+try {
+threads.start("join", () -> join.run(sleeper, () -> ready || terminating || stopped));
+} catch (RuntimeException | Error e) {
+log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
+}
+}
+
+private Duration pause() {
         if (!ready) {
             return STARTUP_POLL_INTERVAL;
         }

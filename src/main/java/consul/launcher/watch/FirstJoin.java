@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Durations;
 import consul.launcher.config.Log;
 import consul.launcher.config.Sleeper;
@@ -53,7 +54,17 @@ public final class FirstJoin {
     /// Blocks until the agent has joined, refuses the launcher's token, or the time is over.
     ///
     /// @param isOver whether the agent is ready or is being stopped
-    void run(Sleeper sleeper, BooleanSupplier isOver) throws InterruptedException {
+    void run(Sleeper sleeper, BooleanSupplier isOver) {
+try {
+retry(sleeper, isOver);
+} catch (RuntimeException | Error e) {
+log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
+} catch (InterruptedException e) {
+Thread.currentThread().interrupt();
+}
+}
+
+private void retry(Sleeper sleeper, BooleanSupplier isOver) throws InterruptedException {
         Instant end = joiner.clock().instant().plus(LIMIT);
         while (joiner.clock().instant().isBefore(end)) {
             sleeper.sleep(RETRY_INTERVAL);
