@@ -30,7 +30,7 @@ final class DrillConsulIT {
     @Test
     void letsAnAutoscalingGroupWaitUntilANewServerIsAVoter() {
         PrintStream out = System.out;
-        try (Stage stage = new Stage(LAUNCHER, RealConsul.find(), directory, Scenario.REFRESH, false, true, out)) {
+        try (Stage stage = new Stage(LAUNCHER, RealConsul.find(), directory, Run.quick(Scenario.REFRESH), out)) {
             stage.form(3);
             String leader = stage.servers().getFirst().leader().orElse("");
             LocalAgent follower = stage.servers().stream()
@@ -51,7 +51,7 @@ final class DrillConsulIT {
             value = Scenario.class,
             names = {"FIVE", "STOPPED", "PARTITION", "RESTORED", "TORN_SNAPSHOT"})
     void comesOutAsTheDecisionTableSays(Scenario scenario) {
-        String result = Main.play(scenario, LAUNCHER, RealConsul.find(), directory, false, true, System.out);
+        String result = Main.play(Run.quick(scenario), LAUNCHER, RealConsul.find(), directory, System.out);
 
         assertTrue(result.startsWith("ok"), result);
     }

@@ -1,5 +1,6 @@
 package consul.launcher.drill;
 
+import java.util.concurrent.ConcurrentHashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import consul.launcher.testkit.RealConsul;
@@ -15,7 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --scenario NAME…] [--check]
-/// [--defaults] [--without]`.
+/// [--defaults] [--without] [--times N]`.
 public final class Main {
 
     private static final int SIDE_BY_SIDE = 3;
@@ -27,6 +28,7 @@ public final class Main {
         boolean defaults = false;
         boolean check = false;
         boolean hooks = true;
+int times = 1;
         for (int i = 3; i < args.length; i++) {
             String argument = args[i];
             String value = i + 1 < args.length ? args[i + 1] : "";
@@ -42,53 +44,61 @@ public final class Main {
                             .orElseGet(Main::usage));
                     i++;
                 }
-                default -> usage();
+                case "--times" -> {
+if (!value.matches("[1-9][0-9]?")) {
+usage();
+}
+times = Integer.parseInt(value);
+i++;
+}
+default -> usage();
             }
         }
         List<Scenario> chosen = scenarios.isEmpty()
                 ? List.of(Scenario.MAJORITY)
                 : scenarios.stream().distinct().toList();
-        Map<Scenario, String> results = new ConcurrentSkipListMap<>();
-        // Each has addresses of its own, and mostly waits.
-        try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
-            for (Scenario scenario : chosen) {
-                // Consul's own timing matters for how long writes stop while servers are replaced.
-                boolean ownTiming = defaults || scenario.isReplacement() || scenario == Scenario.ROLLING_RESTART;
-                boolean withHooks = hooks;
-                threads.execute(() -> {
-                    ByteArrayOutputStream text = new ByteArrayOutputStream();
-                    PrintStream out = chosen.size() == 1 ? System.out : new PrintStream(text, true, UTF_8);
-                    results.put(
-                            scenario,
-                            play(
-                                    scenario,
-                                    Path.of(args[0]),
-                                    new RealConsul(Path.of(args[1])),
-                                    Path.of(args[2]),
-                                    ownTiming,
-                                    withHooks,
-                                    out));
-                    System.out.print(text.toString(UTF_8));
-                });
-            }
-        }
-        System.out.println();
-        results.forEach((scenario, result) -> System.out.println(String.format("%-17s %s", scenario.label(), result)));
-        for (Scenario scenario : chosen) {
-            String result = results.getOrDefault(scenario, "FAILED");
-            if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
-                System.exit(1);
-            }
-        }
-        System.exit(0);
-    }
+        List<Run> runs = new ArrayList<>();
+for (Scenario scenario : chosen) {
+for (int repetition = 0; repetition < times; repetition++) {
+runs.add(new Run(scenario, repetition, defaults || scenario.measuresWrites(), hooks));
+}
+}
+Map<Run, String> results = playAll(runs, Path.of(args[0]), new RealConsul(Path.of(args[1])), Path.of(args[2]));
+System.out.println();
+int exitCode = 0;
+for (Run run : runs) {
+String result = results.getOrDefault(run, "FAILED");
+System.out.println(String.format("%-17s %s", run.label(), result));
+if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
+exitCode = 1;
+}
+}
+System.exit(exitCode);
+}
+
+/// Plays several at once, since each mostly waits.
+private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
+Map<Run, String> results = new ConcurrentHashMap<>();
+try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
+for (Run run : runs) {
+threads.execute(() -> {
+ByteArrayOutputStream text = new ByteArrayOutputStream();
+PrintStream out = runs.size() == 1 ? System.out : new PrintStream(text, true, UTF_8);
+results.put(run, play(run, launcher, consul, directory, out));
+System.out.print(text.toString(UTF_8));
+});
+}
+}
+return results;
+}
 
     private static Scenario usage() {
-        System.err.println("usage: bin/drill [--all | --scenario NAME…] [--check] [--defaults] [--without]");
+        System.err.println("usage: bin/drill [--all | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");
-        System.err.println("scenarios:");
+        System.err.println("  --times N   plays each scenario N times, 99 at most");
+System.err.println("scenarios:");
         for (Scenario scenario : Scenario.values()) {
             System.err.println(String.format("  %-17s %s", scenario.label(), scenario.what()));
         }
@@ -97,22 +107,15 @@ public final class Main {
     }
 
     /// `ok` with figures, or what failed.
-    static String play(
-            Scenario scenario,
-            Path launcher,
-            RealConsul consul,
-            Path directory,
-            boolean defaults,
-            boolean hooks,
-            PrintStream out) {
-        out.println("\n" + scenario.label() + ": " + scenario.what());
-        Stage stage = new Stage(launcher, consul, directory.resolve(scenario.label()), scenario, defaults, hooks, out);
+    static String play(Run run, Path launcher, RealConsul consul, Path directory, PrintStream out) {
+out.println("\n" + run.label() + ": " + run.scenario().what());
+Stage stage = new Stage(launcher, consul, directory.resolve(run.label()), run, out);
         // Told to stop, it leaves no agent behind.
         Thread stop = new Thread(stage::close);
         Runtime.getRuntime().addShutdownHook(stop);
         String result = "ok";
         try {
-            scenario.play(stage);
+            run.scenario().play(stage);
         } catch (AssertionError | RuntimeException e) {
             result = "FAILED: " + e.getMessage();
             stage.note(result);

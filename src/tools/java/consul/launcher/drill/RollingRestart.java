@@ -13,12 +13,16 @@ record RollingRestart(Stage stage) {
     /// The limit where Consul can hand leadership over. Older versions hold an election, and have no limit.
     private static final Duration LONGEST_GAP = Duration.ofSeconds(1);
 
-    void play() {
+    /// The first deployment stops servers of the official script, the second those of the launcher.
+void play() {
+stage.formByScript();
+stage.useLauncher();
+stage.figure(GAP + ", with the script", restartAll());
         Duration gap = restartAll();
         if (stage.servers().getFirst().canTransferLeadership()) {
             stage.figure(GAP, gap, LONGEST_GAP);
         } else {
-            stage.figure(GAP, Instant.EPOCH, Instant.EPOCH.plus(gap));
+            stage.figure(GAP, gap);
         }
         Stage.require(stage.lost() == 0, "no acknowledged write is lost");
     }

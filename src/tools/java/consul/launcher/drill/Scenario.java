@@ -1,5 +1,6 @@
 package consul.launcher.drill;
 
+import java.util.EnumSet;
 import static consul.launcher.testkit.Unchecked.read;
 
 import consul.launcher.drill.Replacement.Order;
@@ -27,7 +28,10 @@ enum Scenario {
     NEWCOMER("3 servers, all terminated just after the first replacement joined: it goes on with their data"),
     ONE_BY_ONE("3 servers, each terminated and replaced in turn, as by an instance refresh: nothing is done"),
     ROLLING_RESTART("3 servers, each stopped and started again in turn, as by a deployment: writes go on"),
-    FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
+    MOVE("3 servers of the official script get the launcher in turn: each keeps its name and its vote"),
+MOVE_FIVE("the same with 5 servers"),
+MOVE_BACK("3 servers of the launcher get the official script in turn, with -node: each keeps its vote"),
+FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
     FIVE_BY_HAND("5 servers, 3 terminated: the same plan on both survivors, applied by hand on one"),
     CLIENTS("a client whose every server was replaced finds the new ones"),
     OWN_NAMES("3 servers with names of their own, one without a launcher at first: recovered, then restored"),
@@ -70,7 +74,12 @@ enum Scenario {
         return compareTo(REFRESH) >= 0 && compareTo(LIFETIME) <= 0;
     }
 
-    /// Variables of every launcher, instead of the usual ones.
+    /// Whether it measures how long writes stop, which needs Consul's default timing.
+boolean measuresWrites() {
+return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
+}
+
+/// Variables of every launcher, instead of the usual ones.
     Map<String, String> variables() {
         return switch (this) {
             case LATE -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5s");
@@ -86,15 +95,17 @@ enum Scenario {
             }
             return;
         }
-        if (this == OWN_NAMES) {
-            new OwnNamesDrill(stage).play();
-            return;
-        }
-        if (this == LARGE_VALUE) {
-            new LargeValueDrill(stage).play();
-            return;
-        }
-        stage.form(servers());
+        switch (this) {
+case OWN_NAMES -> new OwnNamesDrill(stage).play();
+case LARGE_VALUE -> new LargeValueDrill(stage).play();
+case ROLLING_RESTART -> new RollingRestart(stage).play();
+case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
+default -> playOnNewCluster(stage);
+}
+}
+
+private void playOnNewCluster(Stage stage) {
+stage.form(servers());
         switch (this) {
             case MINORITY -> minority(stage);
             case MAJORITY -> majority(stage);
@@ -108,7 +119,7 @@ enum Scenario {
             case ALL_REPLACED -> allReplaced(stage);
             case NEWCOMER -> newcomer(stage);
             case ONE_BY_ONE -> oneByOne(stage);
-            case ROLLING_RESTART -> new RollingRestart(stage).play();
+            case MOVE_BACK -> new Move(stage).toScript();
             case FIVE -> five(stage);
             case FIVE_BY_HAND -> fiveByHand(stage);
             case CLIENTS -> clients(stage);

@@ -1,10 +1,13 @@
 package consul.launcher.drill;
 
+import java.util.Optional;
+import java.util.function.Function;
 import static consul.launcher.testkit.Unchecked.io;
 import static consul.launcher.testkit.Unchecked.read;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.LocalCluster.Entrypoint;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import java.io.PrintStream;
@@ -45,25 +48,19 @@ final class Stage implements AutoCloseable {
     private String configuration = "";
     private int next = FIRST;
 
+/// While servers are started by the official script: the node name of each.
+private Optional<Function<LocalAgent.Spec, String>> scriptNames = Optional.empty();
+
     /// @param directory is created, and gets the agents' data and logs
-    /// @param defaults whether Consul elects and the launcher confirms as slowly as they do by default
-    /// @param hooks whether an autoscaling group that replaces servers has lifecycle hooks
     /// @param out for the timeline
-    Stage(
-            Path launcher,
-            RealConsul consul,
-            Path directory,
-            Scenario scenario,
-            boolean defaults,
-            boolean hooks,
-            PrintStream out) {
-        this.scenario = scenario;
-        this.defaults = defaults;
-        this.replaces = scenario.isReplacement();
-        this.hooks = hooks;
-        this.out = out;
+Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
+this.scenario = run.scenario();
+this.defaults = run.defaults();
+this.replaces = scenario.isReplacement();
+this.hooks = run.hooks();
+this.out = out;
         io(() -> Files.createDirectories(directory));
-        subnet = "127.0." + (100 + List.of(Scenario.values()).indexOf(scenario)) + ".";
+        subnet = run.subnet();
         cluster = new LocalCluster(launcher, consul, directory, addresses(FIRST, FIRST + scenario.servers() - 1));
         cluster.ec2().command("group", "name=" + GROUP + (hooks ? ",launch=launch,termination=leave,timeout=60" : ""));
     }
@@ -95,8 +92,12 @@ final class Stage implements AutoCloseable {
     }
 
     void figure(String name, Instant from, Instant to) {
-        figure(name, String.format("%.1f s", Duration.between(from, to).toMillis() / 1000.0));
-    }
+        figure(name, Duration.between(from, to));
+}
+
+void figure(String name, Duration time) {
+figure(name, String.format("%.1f s", time.toMillis() / 1000.0));
+}
 
     /// For how long an instance is `shutting-down` before it is `terminated`: 45 s is usual.
     private int shuttingDown() {
@@ -111,8 +112,7 @@ final class Stage implements AutoCloseable {
 
     /// A figure that `--check` insists on; on a busy machine it may be missed.
     void figure(String name, Duration time, Duration most) {
-        Instant now = Instant.now();
-        figure(name, now.minus(time), now);
+        figure(name, time);
         if (time.compareTo(most) > 0) {
             figure(name + " NOT REACHED", most.toSeconds() + " s");
         }
@@ -140,7 +140,27 @@ final class Stage implements AutoCloseable {
         note(count + " servers form a cluster, " + writes.acknowledged() + " writes are acknowledged");
     }
 
-    void writeToReadyServersOnly() {
+    /// Forms the cluster by the official script, with host names as node names. They are passed by `-node`, since all
+/// servers share one host here. The launcher never gets that flag.
+void formByScript() {
+useScript(spec -> "ip-" + spec.address().replace('.', '-'));
+for (int i = 0; i < scenario.servers(); i++) {
+launch();
+}
+awaitVoters(servers.getFirst(), scenario.servers());
+until("writes", () -> writes.acknowledged() > 20);
+}
+
+/// Starts servers by the official script from now on.
+void useScript(Function<LocalAgent.Spec, String> nodeName) {
+scriptNames = Optional.of(nodeName);
+}
+
+void useLauncher() {
+scriptNames = Optional.empty();
+}
+
+void writeToReadyServersOnly() {
         writes.awaitReadiness();
     }
 
@@ -212,7 +232,11 @@ final class Stage implements AutoCloseable {
                 "CONSUL_QUORUM_RECOVERY_CONFIRM", defaults ? "60s" : "10s"));
         all.putAll(scenario.variables());
         all.putAll(variables);
-        return cluster.start(spec, all);
+        if (scriptNames.isEmpty()) {
+return cluster.start(spec, all);
+}
+String node = "-node=" + scriptNames.get().apply(spec);
+return cluster.start(Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstrap-expect=" + scenario.servers(), node));
     }
 
     boolean hasHooks() {
