@@ -72,11 +72,11 @@ final class JvmProcessIT {
         assertEquals("the new code\n", version(copy, "").stdout());
     }
 
-    /// A2. The JVM's minimum is what a thread needs itself, 72 KiB on arm64, and its red, yellow, reserved and shadow
+    /// The JVM's minimum is what a thread needs itself, 72 KiB on arm64, and its red, yellow, reserved and shadow
     /// zone, by default of 4, 8, 4 and 80 KiB, each rounded up to whole pages. With pages of 64 KiB that is
     /// 72 + 64 + 64 + 64 + 128 = 392, in whole pages 448.
     ///
-    /// A1. A cache of an earlier build may hold machine code of another CPU.
+    /// A cache of an earlier build may hold machine code of another CPU.
     @Test
     void leavesRoomForTheGuardZonesOfLargePagesAndTakesNoMachineCodeFromACache() {
         String flags = version(Command.LAUNCHER, "-XX:+PrintFlagsFinal").stdout();

@@ -113,7 +113,6 @@ final class DoctorTest {
         assertProblem(thing, seen.replace("HOME", home.toString()), todo);
     }
 
-    /// The first row is F6.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             TAG_VALUE=-                            | EC2 API | not asked before TAG_KEY and TAG_VALUE are both set
@@ -162,7 +161,6 @@ final class DoctorTest {
                 List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), AgentLocator.running(context));
     }
 
-    /// B3.
     @Test
     void looksAtTheDataDirectoryOfTheArguments() {
         change("CONSUL_DATA_DIR=HOME/proc/self/status");
@@ -268,7 +266,7 @@ final class DoctorTest {
         assertEquals(0, ec2.calls(Api.EC2));
     }
 
-    /// C4: a machine image that was made of a running server.
+    /// A machine image that was made of a running server.
     private void hooks(String launch) {
         ec2.command("group", "name=g,launch=in,termination=out");
         ec2.command(
@@ -325,7 +323,7 @@ final class DoctorTest {
         assertEquals(0, doctor(), this::said);
     }
 
-    /// C4: Consul's user may write there, and root reads it.
+    /// Consul's user may write there, and root reads it.
     @Test
     void showsNothingOfAnOwnerThatIsALinkOrNoInstanceId() throws IOException {
         Path secret = Files.writeString(home.resolve("secret"), "i-0aa00000000000002");
@@ -391,7 +389,6 @@ final class DoctorTest {
         assertProblem("leader", "the agent knows none", "consul members");
     }
 
-    /// D14.
     @Test
     void tellsThatConsulWillNotLetTheServerRejoin() throws IOException {
         answer("\"10.0.0.9:8300\"");
@@ -425,7 +422,6 @@ final class DoctorTest {
         assertTrue(line("settings").contains("as a server"), this::said);
     }
 
-    /// F1
     @ParameterizedTest
     @CsvSource({
         "200, '[{\"Allow\":true},{\"Allow\":false},{\"Allow\":true}]', problem, 'finding lost servers by their tag needs agent = \"write\"'",

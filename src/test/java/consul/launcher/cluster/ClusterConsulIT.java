@@ -100,7 +100,7 @@ final class ClusterConsulIT {
                 () -> client.get("/v1/agent/services").orElse("").contains("\"web\""));
     }
 
-    /// C1: in awsvpc mode, with a client as a container of each task.
+    /// In awsvpc mode, with a client as a container of each task.
     @Test
     @Order(3)
     void registersTheClientsOfTwoTasksOnOneInstance() {

@@ -53,7 +53,7 @@ final class OwnAgentConsulIT {
         own.awaitLog("waiting for the end of this instance");
     }
 
-    /// D6: a client that finds no server logs an error with each question for the leader.
+    /// A client that finds no server logs an error with each question for the leader.
     @Test
     void addsNoLineToTheLogOfAClientThatFindsNoServer() {
         LocalAgent client = cluster.start(LocalAgent.Spec.client("i-0dd00000000000063", "127.0.3.63"));
@@ -63,7 +63,7 @@ final class OwnAgentConsulIT {
         assertFalse(client.log().contains("Request error"), client::log);
     }
 
-    /// D9: nothing is missing for the start, so nothing is asked before it.
+    /// Nothing is missing for the start, so nothing is asked before it.
     @Test
     void foreseesTheEndOfAnInstanceWhoseNameAndAddressAreGiven() {
         Path mounted = directory.resolve("mounted");
@@ -84,7 +84,7 @@ final class OwnAgentConsulIT {
                 log);
     }
 
-    /// C4: data that came with the machine image which was made of a server.
+    /// Data that came with the machine image which was made of a server.
     @Test
     void saysAtTheStartAndByDoctorThatAnotherInstanceWroteItsData() throws IOException {
         Path data = directory.resolve(SERVER.id()).resolve("data");
@@ -98,7 +98,7 @@ final class OwnAgentConsulIT {
         assertTrue(doctor.stdout().contains(said), doctor::toString);
     }
 
-    /// D4: no process holds the launcher's lock where Consul has taken its place.
+    /// No process holds the launcher's lock where Consul has taken its place.
     @Test
     void isNotStartedTwiceInExecMode() {
         LocalAgent server = form(Map.of("CONSUL_LAUNCHER_MODE", "exec", "CONSUL_DATA_DIR_WAIT", "0"));

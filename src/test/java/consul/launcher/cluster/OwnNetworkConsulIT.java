@@ -37,7 +37,7 @@ final class OwnNetworkConsulIT {
     @TempDir
     Path directory;
 
-    /// B2: two servers on the network of their hosts, each bound to its instance's second interface.
+    /// Two servers on the network of their hosts, each bound to its instance's second interface.
     @Test
     void electsALeaderAmongServersBoundToAnotherInterfaceThanTheInstancesFirst() {
         List<String> lines = inOwnNetwork(

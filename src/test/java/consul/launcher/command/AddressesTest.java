@@ -35,7 +35,7 @@ class AddressesTest {
         assertEquals(false, Addresses.isOwn(entry, OWN, "8301"));
     }
 
-    /// B2: an agent that binds to one of the others is not reached there.
+    /// An agent that binds to one of the others is not reached there.
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -52,7 +52,7 @@ class AgentCommandBuilderTest {
             CONSUL_CLIENT=-client=127.0.0.1 agent            | CLIENT | -client=127.0.0.1 WHO META
             CONSUL_BIND='-bind=10.0.0.9 -advertise=x' CONSUL_CLIENT='-client=x -node=y' agent | CLIENT | -bind=10.0.0.9 -advertise=x -client=x -node=y META
             CONSUL_BIND=-bind=a CONSUL_CLIENT=-client=b agent -dev | DEV    | -bind=a -client=b
-            # the network: C2, B2
+            # the network
             network=HOST agent                               | CLIENT | WHO META
             network=AWSVPC agent                             | CLIENT | WHO -client=0.0.0.0 META
             card=10.0.0.5 agent                              | CLIENT | WHO META
@@ -228,7 +228,7 @@ class AgentCommandBuilderTest {
         assertFalse(Draft.of(line).derived().contains("-retry-join"));
     }
 
-    /// C3: killed and started again without its data, it would be another node of the same name.
+    /// Killed and started again without its data, it would be another node of the same name.
     @Test
     void keepsTheNodeIdOfAClientWithoutData() {
         String derived = Draft.of("data=none agent").derived();
@@ -239,7 +239,7 @@ class AgentCommandBuilderTest {
                 "158d1c80-83dd-49d6-b527-399fd6414f5c", AgentCommandBuilder.nodeId("158d1c8083dd49d6b527399fd6414f5c"));
     }
 
-    /// C3: a server that lost its data must not vote as the one that had it.
+    /// A server that lost its data must not vote as the one that had it.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -291,7 +291,7 @@ class AgentCommandBuilderTest {
                 words.contains("provider=aws tag_key=a tag_value=b service=ec2 addr_type=public_v6"), words::toString);
     }
 
-    /// Flags of a newer Consul (F5), and what takes the reason for a warning away.
+    /// Flags of a newer Consul, and what takes the reason for a warning away.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -318,19 +318,19 @@ class AgentCommandBuilderTest {
             agent -server -bootstrap-expect 4 | an even number of servers (4) bears no more failures than 3; use an odd one
             CONSUL_CLIENT='-client=a b' agent | word 2 of CONSUL_CLIENT is no flag, so Consul refuses it, and reads none behind it; put quotes around a value with blanks: -client='a b'
             agent -client=x true | word 2 after agent is no flag, so Consul refuses it, and reads none behind it; switches are written as -server=true
-            # B1
+            # servers that only join
             agent -server -retry-join first | how many servers to expect isn't set, so this server only joins a cluster and never forms one; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             agent -server -join first | how many servers to expect isn't set, so this server only joins a cluster and never forms one; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             TAG_KEY=a TAG_VALUE=b agent -server | how many servers to expect isn't set, so this server only joins a cluster and never forms one; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             CONSUL_SERVER=true CONSUL_RETRY_JOIN=first agent | how many servers to expect isn't set, so this server only joins a cluster and never forms one; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             CONSUL_SERVER=true CONSUL_RETRY_JOIN=first agent -server -bootstrap=false | how many servers to expect isn't set, so this server only joins a cluster and never forms one; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             CONSUL_SERVER=true agent -server | neither how many servers to expect nor whom to join is set, so this server never forms a cluster and waits until another agent joins it; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
-            # B2: an instance with two interfaces; C2: a container on a bridge outside of ECS
+            # an instance with two interfaces; a container on a bridge outside of ECS
             here=10.0.0.5,10.0.1.5 BOOTSTRAP_EXPECT=3 TAG_KEY=a TAG_VALUE=b agent -server -bind=10.0.1.5 | TAG_KEY and TAG_VALUE lead other agents to 10.0.0.5, the instance's first address, where this server doesn't listen (the argument -bind): bind to that, or give what leads to the servers in CONSUL_RETRY_JOIN
             here=127.0.0.1,172.17.0.2 BOOTSTRAP_EXPECT=3 agent -server | the instance's address 10.0.0.5 is on no network interface here, as in a container on a bridge: one agent of an instance can run so, with its ports published; run it on the host's network (--network host), or give each of several -node= and -advertise= of its own
             network=AWSVPC BOOTSTRAP_EXPECT=3 TAG_KEY=a TAG_VALUE=b agent -server | in awsvpc mode a server has an address of its own, and TAG_KEY and TAG_VALUE lead others to its instance's: use host mode, or a name that leads to the servers in CONSUL_RETRY_JOIN
             ECS_CONTAINER_METADATA_URI_V4=x agent | -client=0.0.0.0, though whether this task uses host networking isn't known; give -client=127.0.0.1 if it does
-            # F5
+            # mistakes in arguments
             agent -client=x -sever | -sever is no flag of Consul's that the launcher knows: did you mean -server?
             agent -dev -retryjoin=x | -retryjoin is no flag of Consul's that the launcher knows: did you mean -retry-join?
             CONSUL_SERVER=true CONSUL_RETRY_JOIN=x BOOTSTRAP_EXPECT=3 agent --bootsrap-expect=3 | -bootsrap-expect is no flag of Consul's that the launcher knows: did you mean -bootstrap-expect?
@@ -359,7 +359,7 @@ class AgentCommandBuilderTest {
             agent -client x                             | -client=0.0.0.0 by default not passed: the argument -client
             network=HOST agent | -client not passed: with host networking a client's API stays on 127.0.0.1
             CONSUL_SERVER=true TAG_KEY=x agent -dev     | with -dev no flag is derived; not used: CONSUL_SERVER, TAG_KEY
-            # B6: a variable that loses anyway, of another product or wrong
+            # a variable that loses anyway, of another product or wrong
             CONSUL_SERVER=host.example BOOTSTRAP_EXPECT=3 agent -server | CONSUL_SERVER has no effect: the argument -server
             CONSUL_SERVER=host.example agent -server=false | CONSUL_SERVER has no effect: the argument -server
             CONSUL_UI=http://host agent -ui             | CONSUL_UI has no effect: the argument -ui

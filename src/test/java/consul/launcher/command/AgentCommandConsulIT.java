@@ -41,7 +41,7 @@ class AgentCommandConsulIT {
                 "[\"127.0.42.99:8301\"]", self.at("/DebugConfig/RetryJoinLAN").toString());
     }
 
-    /// B1, and an IPv6 address as Consul 2.0 wants it.
+    /// With an IPv6 address as Consul 2.0 wants it.
     @Test
     void startsAServerThatOnlyJoins() throws IOException {
         String address = "127.0.42.4";

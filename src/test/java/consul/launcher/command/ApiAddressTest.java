@@ -19,7 +19,7 @@ final class ApiAddressTest {
     @TempDir
     Path directory;
 
-    /// An agent's arguments, its configuration in HCL, where its API is, and with TLS (D2).
+    /// An agent's arguments, its configuration in HCL, where its API is, and with TLS.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
             ^^                                     | ^^ | http://127.0.0.1:8500 | https://127.0.0.1:8500

@@ -46,7 +46,7 @@ class ConfigurationTextTest {
                 expected, ConfigurationText.read(text.replace('~', '\n'), true).get("node_name"));
     }
 
-    /// B4: HCL's parser of JSON takes commas too many, and ignores the rest where one is missing.
+    /// HCL's parser of JSON takes commas too many, and ignores the rest where one is missing.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
             {"server": true, "retry_join": ["a",],}              | {retry_join=a, server=true}

@@ -148,7 +148,7 @@ class ExplicitSettingsTest {
                 read("-config-format=json", "-config-file", "/dev/null").unreadable());
     }
 
-    /// B4: a file that can't be understood may set anything. What the launcher's own variables say is passed on.
+    /// A file that can't be understood may set anything. What the launcher's own variables say is passed on.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
             agent                                            | ^^

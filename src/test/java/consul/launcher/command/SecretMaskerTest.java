@@ -41,7 +41,7 @@ class SecretMaskerTest {
             -retry-join;provider=aws tag_key="my key" tag_value=a=b | -retry-join;provider=aws tag_key="my key" tag_value=a=b
             -node=i-1;-node-meta=a:b;-retry-join;10.0.0.1;-ui | -node=i-1;-node-meta=a:b;-retry-join;10.0.0.1;-ui
             -node;-;;x                                                   | -node;-;;x
-            # F16: flags and keys inside of a word
+            # flags and keys inside of a word
             -client=127.0.0.1 -encrypt=KEY -x                            | -client=127.0.0.1 -encrypt=*** -x
             -client=127.0.0.1 --encrypt=KEY                              | -client=127.0.0.1 --encrypt=***
             -client=127.0.0.1 -encrypt KEY                               | -client=127.0.0.1 -encrypt ***
@@ -52,7 +52,7 @@ class SecretMaskerTest {
             sh;-c;curl -H 'X-Consul-Token: KEY' http://a/b               | sh;-c;curl -H 'X-Consul-Token:*** http://a/b
             -retry-join;{"provider":"aws","secret_access_key":"KEY","region":"x"} | -retry-join;{"provider":"aws","secret_access_key":***,"region":"x"}
             -client=unix:///run/a.sock;-node-meta=a-b:c-d e | -client=unix:///run/a.sock;-node-meta=a-b:c-d e
-            # F15
+            # URLs
             -retry-join;http://u:KEY@a?x=KEY                             | -retry-join;http://***@a?***
             -config-dir=/a;-join;[fd00::1]:8301                          | -config-dir=/a;-join;[fd00::1]:8301
             """)

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// D14.
 final class ServerMetadataTest {
 
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// F17. The texts are those of JDK 25.
+/// The texts are those of JDK 25.
 final class ResourceLimitsTest {
 
     /// The device that is always full.

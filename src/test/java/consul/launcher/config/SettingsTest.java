@@ -215,7 +215,7 @@ final class SettingsTest {
                 agent.warnings());
     }
 
-    /// B6: a variable that has no effect stops nothing.
+    /// A variable that has no effect stops nothing.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -286,7 +286,7 @@ final class SettingsTest {
         assertEquals(Path.of(expected), settings.container().dataDirectory().value());
     }
 
-    /// D10: stand-ins for AWS name their regions as they like.
+    /// Stand-ins for AWS name their regions as they like.
     @ParameterizedTest
     @CsvSource({"Ireland, 0", "RegionOne, 0", "dc_1, 0", "EU-WEST-1, 0", "eu west, 1", "http://x, 1"})
     void takesAnyRegionWhereTheEc2ApiHasAnEndpointOfItsOwn(String region, int problems) {
@@ -333,7 +333,7 @@ final class SettingsTest {
     @CsvSource({
         "10.0.0.1:8500, false, http://10.0.0.1:8500",
         "10.0.0.1:8501, true, https://10.0.0.1:8501",
-        // D2: TLS that was asked for is never given up, as in Consul's own client
+        // TLS that was asked for is never given up, as in Consul's own client
         "http://10.0.0.1:8501, true, https://10.0.0.1:8501",
         "http://10.0.0.1, true, https://10.0.0.1:443",
         "https://consul.internal:8501, false, https://consul.internal:8501",

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// F15: passwords and tokens in URLs.
+/// Passwords and tokens in URLs.
 class UrlMaskerTest {
 
     @ParameterizedTest

@@ -224,7 +224,6 @@ final class ConsulClientTest {
                 "[{}]",
                 "[{\"Name\": \"i-1\"}",
                 "{\"Servers\": null}",
-                // F13
                 "[" + "1,".repeat(500_000) + "1]",
                 "[" + "[],".repeat(1_000_000) + "[]]",
                 "{\"Config\": {\"NodeID\": \"x\"}, \"Servers\": [" + "{},".repeat(1_000_000) + "{}]}",
@@ -247,7 +246,7 @@ final class ConsulClientTest {
         assertTrue(answer.describe().contains("not what Consul answers"), answer.describe());
     }
 
-    /// D7: an agent that doesn't answer may be leaving; one that was never reached isn't.
+    /// An agent that doesn't answer may be leaving; one that was never reached isn't.
     @ParameterizedTest
     @ValueSource(strings = {"no connection", "closed at once", "silence"})
     void tellsWhatWasNotSentFromWhatWasNotAnswered(String what) {
@@ -277,7 +276,7 @@ final class ConsulClientTest {
                 Arguments.of(new ExpectedNode(Optional.empty(), long_), "ab-1", "holds no node id"));
     }
 
-    /// D1: by the node id, as Consul reads it.
+    /// By the node id, as Consul reads it.
     @ParameterizedTest
     @MethodSource("ids")
     void knowsTheAgentThatTheLauncherStarted(ExpectedNode own, String nodeId, String why) {
@@ -370,7 +369,7 @@ final class ConsulClientTest {
             [{'ID':'me','Voter':true,'Healthy':false,'SerfStatus':'failed'}] | this server is a voter, but not healthy: serf status failed
             [{'ID':'me','Voter':false,'Healthy':true,'SerfStatus':'alive'}] | this server is not a voter yet
             [{'ID':'other','Voter':true,'Healthy':true,'SerfStatus':'alive'}] | this agent is no server of the raft configuration
-            # F4: in the first seconds after an election.
+            # in the first seconds after an election.
             null | autopilot has no health yet, as in the first seconds after an election
             []   | autopilot has no health yet, as in the first seconds after an election
             """)
@@ -383,7 +382,7 @@ final class ConsulClientTest {
         assertEquals(Optional.ofNullable(why), ask(Readiness::problemAsVoter));
     }
 
-    /// D3: a token is often made by help of the agent that is to start.
+    /// A token is often made by help of the agent that is to start.
     @Test
     void readsTheTokenWhenItsFileAppearsAndChanges(@TempDir Path home) throws Exception {
         Path file = home.resolve("token");
@@ -409,7 +408,7 @@ final class ConsulClientTest {
         return server.request().getHeaders().get("X-Consul-Token");
     }
 
-    /// D3: a CA that isn't there yet, and one that is renewed with the server's certificate.
+    /// A CA that isn't there yet, and one that is renewed with the server's certificate.
     @Test
     void readsTheAuthorityWhenItAppearsAndRotates(@TempDir Path home) throws Exception {
         HeldCertificate.Builder authority = new HeldCertificate.Builder().addSubjectAlternativeName("localhost");

@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// D4. What only one process can't show is in DirectoriesProcessIT.
+/// What only one process can't show is in DirectoriesProcessIT.
 final class DataDirectoryLockTest {
 
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");

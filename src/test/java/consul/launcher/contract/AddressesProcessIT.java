@@ -77,15 +77,14 @@ final class AddressesProcessIT extends WithScenario {
         "link add none type veth peer name peer7",
     };
 
-    /// B5, B12
     @ParameterizedTest
     @CsvSource({
         "eth4, 10.9.9.9, the first IPv4 address of an interface that is down",
         "label, 10.1.2.3, an address with a label",
         "eth6, 2001:db8::7, of IPv6 only the global one",
-        "eni-0123456789abcdef0, 10.1.2.3, an alternative name (B5)",
-        "'\teth4\n', 10.9.9.9, split at white space (B12)",
-        "nosuch0 label eth4, 10.1.2.3, the first word that is an interface (B12)",
+        "eni-0123456789abcdef0, 10.1.2.3, an alternative name",
+        "'\teth4\n', 10.9.9.9, split at white space",
+        "nosuch0 label eth4, 10.1.2.3, the first word that is an interface",
     })
     @NeedsRoot
     @DisplayName("rules 3 and 5: an interface's address becomes -bind and -client, with a notice; empty flags are none")
@@ -100,7 +99,7 @@ final class AddressesProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName("rule 3: an interface variable of nothing but white space is none (B12)")
+    @DisplayName("rule 3: an interface variable of nothing but white space is none")
     void takesABlankInterfaceForNone() {
         scenario.with("CONSUL_BIND_INTERFACE", " \n").with("CONSUL_CLIENT_INTERFACE", " ");
 
@@ -118,7 +117,7 @@ final class AddressesProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName("rule 6: flags are split as a person means it, and never globbed; a backslash is one (B13)")
+    @DisplayName("rule 6: flags are split as a person means it, and never globbed; a backslash is one")
     void splitsFlags() throws IOException {
         Files.createFile(scenario.work().resolve("-bind=x"));
         scenario.with(

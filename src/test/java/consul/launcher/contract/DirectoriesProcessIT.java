@@ -59,7 +59,7 @@ final class DirectoriesProcessIT extends WithScenario {
 
     @Test
     @NeedsRoot
-    @DisplayName("rule 8: the error names the path, its owner, its mode and the uid that needs it (B3)")
+    @DisplayName("rule 8: the error names the path, its owner, its mode and the uid that needs it")
     void tellsWhoNeedsTheDirectory() {
         Path below = scenario.work().resolve("below/data");
         Scenario.chown(scenario.data(), 4711, 4712);
@@ -75,7 +75,7 @@ final class DirectoriesProcessIT extends WithScenario {
     @ParameterizedTest
     @ValueSource(strings = {"-data-dir=%s", "-data-dir %s", "-hcl=data_dir=\"%s\"", "-data-dir=%s -dev"})
     @NeedsRoot
-    @DisplayName("rule 8: with -data-dir elsewhere, nobody needs the directory of CONSUL_DATA_DIR (B3)")
+    @DisplayName("rule 8: with -data-dir elsewhere, nobody needs the directory of CONSUL_DATA_DIR")
     void looksAtTheDataDirectoryThatIsUsed(String flag) throws IOException {
         Path elsewhere = Files.createDirectory(scenario.home().resolve("elsewhere"));
         Scenario.chown(elsewhere, 1234, 0);
@@ -138,7 +138,7 @@ final class DirectoriesProcessIT extends WithScenario {
         "0, agent -data-dir=%1$s -client=::1, agent -data-dir=/consul/data -data-dir=%1$s -client=::1",
     })
     @NeedsRoot
-    @DisplayName("rule 8: on a read-only root without the two directories an agent starts that needs neither (B3)")
+    @DisplayName("rule 8: on a read-only root without the two directories an agent starts that needs neither")
     void startsOnAReadOnlyRoot(int uid, String command, String expected) {
         scenario.inOwnRoot().onReadOnlyRoot();
         if (uid != 0) {
@@ -171,7 +171,7 @@ final class DirectoriesProcessIT extends WithScenario {
 
         Outcome other = scenario.run("sh", "-c", "echo done");
         assertEquals("done\n", other.stdout(), other::toString);
-        assertEquals(1, other.stderrLines().size(), "rule 1 (B11): one warning for such a command");
+        assertEquals(1, other.stderrLines().size(), "rule 1: one warning for such a command");
         other.assertTells(
                 "[WARN]", "CONSUL_LOCAL_CONFIG", scenario.localConfig().toString());
 
@@ -208,7 +208,7 @@ final class DirectoriesProcessIT extends WithScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"agent -help", "agent -server -h", "agent -dev", "consul agent -help", "consul agent -dev"})
-    @DisplayName("D4: help and -dev touch nothing of an agent that runs beside them")
+    @DisplayName("help and -dev touch nothing of an agent that runs beside them")
     void touchesNothingForHelpAndDev(String command) throws IOException {
         Files.writeString(scenario.config().resolve("launcher-secrets.json"), "{}");
         Files.writeString(scenario.data().resolve(".launcher-ready"), "\n");
@@ -227,7 +227,7 @@ final class DirectoriesProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName("D4: a data directory that a launcher holds is refused before anything is changed, until it is killed")
+    @DisplayName("a data directory that a launcher holds is refused before anything is changed, until it is killed")
     void refusesADirectoryThatAnotherLauncherHolds() throws IOException {
         scenario.with("CONSUL_DATA_DIR_WAIT", "0");
         scenario.with("CONSUL_ENCRYPT", "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=");
@@ -274,7 +274,7 @@ final class DirectoriesProcessIT extends WithScenario {
 
     @Tag("outside-the-image")
     @Test
-    @DisplayName("D4: an agent that runs without a launcher holds its data directory too")
+    @DisplayName("an agent that runs without a launcher holds its data directory too")
     void refusesADirectoryThatARunningAgentHas() throws IOException {
         scenario.with("CONSUL_DATA_DIR_WAIT", "0");
         Files.writeString(scenario.data().resolve("node-id"), "0");
@@ -293,7 +293,7 @@ final class DirectoriesProcessIT extends WithScenario {
 
     @Test
     @NeedsRoot
-    @DisplayName("D4: where a directory can't be locked the start goes on, with a warning")
+    @DisplayName("where a directory can't be locked the start goes on, with a warning")
     void goesOnWithoutALock() throws IOException {
         Path elsewhere = scenario.home().resolve("elsewhere");
         Files.createSymbolicLink(scenario.data().resolve(".launcher-lock"), elsewhere);
@@ -311,7 +311,7 @@ final class DirectoriesProcessIT extends WithScenario {
             agent -server -bootstrap-expect=3 | {"server_rejoin_age_max": "900000h"} | 0
             agent                             | {}                                   | 0
             """)
-    @DisplayName("D14: a server that Consul won't let rejoin is named before the start, with the way out")
+    @DisplayName("a server that Consul won't let rejoin is named before the start, with the way out")
     void namesAServerThatWasOffForTooLong(String command, String localConfig, int warnings) throws IOException {
         Files.writeString(scenario.data().resolve("server_metadata.json"), "{\"last_seen_unix\":1700000000}");
 

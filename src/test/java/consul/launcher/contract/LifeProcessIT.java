@@ -224,7 +224,6 @@ final class LifeProcessIT extends WithScenario {
         }
     }
 
-    /// F7
     @ParameterizedTest
     @CsvSource(nullValues = "none", textBlock = """
             KILL, memory.events, 2, 'signal 9 (KILL), out of memory: /sys/fs/cgroup/memory.events counts 2 oom_kill'
@@ -234,7 +233,7 @@ final class LifeProcessIT extends WithScenario {
             SEGV, memory.events, 2, 'signal 11 (SEGV)'
             """)
     @NeedsRoot
-    @DisplayName("rule 24: the log says which signal ended Consul, and what the cgroup counts of kills (F7)")
+    @DisplayName("rule 24: the log says which signal ended Consul, and what the cgroup counts of kills")
     void saysWhichSignalEndedConsul(String signal, @Nullable String file, String kills, String told) {
         scenario.prepared("mount -t tmpfs tmpfs /sys/fs/cgroup", "mkdir /sys/fs/cgroup/memory");
         if (file != null) {
@@ -255,7 +254,7 @@ final class LifeProcessIT extends WithScenario {
         "4336, --nofile=10, open files"
     })
     @NeedsRoot
-    @DisplayName("a start at a limit of the operating system names it (F17)")
+    @DisplayName("a start at a limit of the operating system names it")
     void namesALimitThatIsReached(int uid, String limit, String named) {
         scenario.owned(uid, uid)
                 .startedBy("prlimit", limit, Scenario.onPath("bash").toString())

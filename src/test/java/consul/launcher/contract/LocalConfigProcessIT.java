@@ -37,7 +37,7 @@ final class LocalConfigProcessIT extends WithScenario {
 
     @Test
     @NeedsRoot
-    @DisplayName("rule 9: it is written as it is, for Consul alone, in the place of any older file or link (B10)")
+    @DisplayName("rule 9: it is written as it is, for Consul alone, in the place of any older file or link")
     void isWrittenAsItIs() throws IOException {
         Path elsewhere = Files.writeString(scenario.work().resolve("elsewhere"), "mine");
         Files.createSymbolicLink(scenario.localConfig(), elsewhere);
@@ -58,7 +58,7 @@ final class LocalConfigProcessIT extends WithScenario {
     @ValueSource(
             strings = {"consul agent -config-dir=%s", "sh -c true", "consul validate %s", "validate %s", "members", "-v"
             })
-    @DisplayName("rules 1, 9 (B11): every command gets its local configuration, since a wrapper may start an agent")
+    @DisplayName("rules 1, 9: every command gets its local configuration, since a wrapper may start an agent")
     void isWrittenForEveryCommand(String command) throws IOException {
         scenario.with("CONSUL_LOCAL_CONFIG", "{}");
 
@@ -70,7 +70,7 @@ final class LocalConfigProcessIT extends WithScenario {
 
     @Test
     @NeedsRoot
-    @DisplayName("rule 1 (B11): the directory is made for such a command, too, and an agent that it starts can read it")
+    @DisplayName("rule 1: the directory is made for such a command, too, and an agent that it starts can read it")
     void isReadableForTheAgentOfAWrapper() {
         Path directory = scenario.home().resolve("new/config");
         scenario.with("CONSUL_CONFIG_DIR", directory.toString()).with("CONSUL_LOCAL_CONFIG", "{}");
@@ -82,7 +82,7 @@ final class LocalConfigProcessIT extends WithScenario {
 
     @Test
     @DisplayName(
-            "rule 1 (B11): a second command in the container of an agent, or one of the launcher's own, writes nothing")
+            "rule 1: a second command in the container of an agent, or one of the launcher's own, writes nothing")
     void isLeftAloneByOtherCommands() {
         scenario.with("CONSUL_LOCAL_CONFIG", "{}").programs().install("consul-launcher");
         scenario.run("agent", "-dev");
@@ -101,7 +101,7 @@ final class LocalConfigProcessIT extends WithScenario {
             version                        | -n
             validate -config-format=json x | a = 1
             """)
-    @DisplayName("rule 1 (B11): what is wrong with it stops only an agent; elsewhere it is one warning")
+    @DisplayName("rule 1: what is wrong with it stops only an agent; elsewhere it is one warning")
     void isNotWrittenWhereItIsBad(String command, String value) {
         Outcome outcome =
                 scenario.with("CONSUL_LOCAL_CONFIG", value).runs(command).exits(0);
@@ -113,7 +113,7 @@ final class LocalConfigProcessIT extends WithScenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"agent -config-format=hcl", "validate -config-format hcl x", "sh -c true"})
-    @DisplayName("rule 9 (B10): HCL is taken where Consul takes it, and where only a wrapper knows")
+    @DisplayName("rule 9: HCL is taken where Consul takes it, and where only a wrapper knows")
     void mayBeHclWhereConsulTakesIt(String command) throws IOException {
         scenario.with("CONSUL_LOCAL_CONFIG", "datacenter = \"x\" # here");
 
@@ -130,7 +130,7 @@ final class LocalConfigProcessIT extends WithScenario {
             consul agent             | [              | line 1, column
             agent -config-format=hcl | server = yes   | line 1, column 10
             """)
-    @DisplayName("rule 9: what isn't a configuration is exit code 1 for an agent, with line and column (B10)")
+    @DisplayName("rule 9: what isn't a configuration is exit code 1 for an agent, with line and column")
     void isRefusedWhereItIsBad(String command, String value, String place) {
         scenario.with("CONSUL_LOCAL_CONFIG", value)
                 .refuses(1, command.split(" "))
@@ -138,7 +138,7 @@ final class LocalConfigProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName("rule 9: null is a configuration with nothing in it (B9)")
+    @DisplayName("rule 9: null is a configuration with nothing in it")
     void mayBeNull() {
         Outcome outcome = scenario.with("CONSUL_LOCAL_CONFIG", " null\n")
                 .run("agent", "-dev")

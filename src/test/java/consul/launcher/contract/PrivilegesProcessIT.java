@@ -188,7 +188,7 @@ final class PrivilegesProcessIT extends WithScenario {
     @ParameterizedTest
     @CsvSource({"supervise, agent -dev, 1", "exec, agent -dev, 1", "supervise, consul agent -dev, 1", "exec, members, 0"
     })
-    @DisplayName("rule 27: root without any such program, as in the UBI variant: Consul as root, with a warning (B8)")
+    @DisplayName("rule 27: root without any such program, as in the UBI variant: Consul as root, with a warning")
     void goesOnAsRootWithoutAnyTool(String mode, String command, int warnings) {
         List<String> before = scenario.tree();
         scenario.withoutProgram("su-exec")

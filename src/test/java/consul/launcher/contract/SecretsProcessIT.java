@@ -28,7 +28,7 @@ final class SecretsProcessIT extends WithScenario {
         assertFalse(said.toString().contains(KEY) || said.toString().contains(TOKEN), said::toString);
     }
 
-    /// B7: a line break at the end of a variable doesn't count, as of a file.
+    /// A line break at the end of a variable doesn't count, as of a file.
     @Test
     @NeedsRoot
     void areWrittenForTheConsulUserAlone() throws IOException {
@@ -73,7 +73,7 @@ final class SecretsProcessIT extends WithScenario {
         outcome.assertTells("CONSUL_ACL_AGENT_TOKEN not used: acl.tokens.agent in CONSUL_LOCAL_CONFIG");
     }
 
-    /// F15, F16. Rule 15: the launcher adds nothing to `consul agent`, but says what it starts.
+    /// Rule 15: the launcher adds nothing to `consul agent`, but says what it starts.
     @ParameterizedTest
     @ValueSource(strings = {"plan agent", "plan --json agent", "run agent", "run consul agent"})
     void areHiddenInArgumentsAndVariablesHoweverTheCommandIsShown(String command) {
@@ -97,7 +97,6 @@ final class SecretsProcessIT extends WithScenario {
         }
     }
 
-    /// F15
     @ParameterizedTest
     @CsvSource({
         "CONSUL_HTTP_ADDR, http://user:HUNTER2@127.0.0.1:1, run agent",
@@ -127,7 +126,7 @@ final class SecretsProcessIT extends WithScenario {
         }
     }
 
-    /// F12: an HTTP client refuses a token with a control character, when it is too late.
+    /// An HTTP client refuses a token with a control character, when it is too late.
     @Test
     void areNeverShownWhereTheyAreWrong() throws IOException {
         Path wrong = Files.writeString(scenario.home().resolve("token"), "HUN\rTER2\n");

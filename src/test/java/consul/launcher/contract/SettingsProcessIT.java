@@ -24,7 +24,7 @@ final class SettingsProcessIT extends WithScenario {
             "CONSUL_QUORUM_RECOVERY=yes",
             "AWS_DEFAULT_REGION=Ireland");
 
-    /// D10: `eu-west-1a` is a zone.
+    /// `eu-west-1a` is a zone.
     @Test
     void stopTheStartWhereTheyAreWrong() {
         WRONG.forEach(scenario::with);
@@ -40,7 +40,7 @@ final class SettingsProcessIT extends WithScenario {
                 .assertTells("[ERROR]", "AWS_ENDPOINT_URL_EC2");
     }
 
-    /// B6: what the user's own command line or configuration sets anyway.
+    /// What the user's own command line or configuration sets anyway.
     @ParameterizedTest
     @CsvSource({
         "supervise, AWS_ENDPOINT_URL=??, agent, nobody asks the EC2 API without a tag",
@@ -71,7 +71,7 @@ final class SettingsProcessIT extends WithScenario {
         "CONSUL_METADATA, wrong, 78, 1",
         "CONSUL_UI, true, 69, 1"
     })
-    @DisplayName("F3: an instance that can't be found out is told with all other problems, where it could be asked for")
+    @DisplayName("an instance that can't be found out is told with all other problems, where it could be asked for")
     void hideNoErrorOfTheMetadataService(String name, String value, int exitCode, int errors) {
         scenario.with("CONSUL_METADATA", "ec2")
                 .with("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:1")
@@ -87,7 +87,7 @@ final class SettingsProcessIT extends WithScenario {
                 outcome::toString);
     }
 
-    /// F19: Java puts U+FFFD in the place of bytes that are not UTF-8.
+    /// Java puts U+FFFD in the place of bytes that are not UTF-8.
     @ParameterizedTest
     @CsvSource({
         "TAG_VALUE TAG_KEY CONSUL_RETRY_JOIN CONSUL_BIND CONSUL_CLIENT, UTF-8, 78",
@@ -111,7 +111,6 @@ final class SettingsProcessIT extends WithScenario {
         }
     }
 
-    /// F19
     @Tag("outside-the-image")
     @Test
     @NeedsRoot
@@ -140,7 +139,7 @@ final class SettingsProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName("F5: a name close to one of ours is asked about, also beside the problem that it makes")
+    @DisplayName("a name close to one of ours is asked about, also beside the problem that it makes")
     void areAskedAboutWhereTheirNamesAreMisspelt() {
         scenario.with("CONSUL_QUORUM_RECOVRY", "auto");
         for (String command : List.of("agent", "consul agent -data-dir=/tmp")) {
@@ -159,7 +158,6 @@ final class SettingsProcessIT extends WithScenario {
         scenario.runs("agent").assertTells("[INFO]", "no server to join is set");
     }
 
-    /// D13
     @Test
     void areNamedWhereTheCommandLineIsTheUsersAlone() {
         scenario.with("CONSUL_ENCRYPT", "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=")
@@ -178,7 +176,6 @@ final class SettingsProcessIT extends WithScenario {
                         + " CONSUL_ACL_AGENT_TOKEN_FILE; begin it with 'agent' to have them passed");
     }
 
-    /// D13
     @ParameterizedTest
     @ValueSource(strings = {"-dev", "-help"})
     void areNotNamedWhereNothingWouldBePassedAnyway(String flag) {

@@ -47,7 +47,7 @@ final class SignalsProcessIT extends WithScenario {
         }
     }
 
-    /// B14. Go's runtime would drop them, a recorder would note a USR2. A JVM can't catch QUIT, and no init is here
+    /// Go's runtime would drop them, a recorder would note a USR2. A JVM can't catch QUIT, and no init is here
     /// to send it as USR2.
     @Test
     @DisplayName("rule 28: signals that Consul ignores, and without an init QUIT, end neither Consul nor its launcher")
@@ -61,7 +61,7 @@ final class SignalsProcessIT extends WithScenario {
         }
     }
 
-    /// F18. Faster than a process can be started, to the whole group, as dumb-init sends them: any process of the
+    /// Faster than a process can be started, to the whole group, as dumb-init sends them: any process of the
     /// launcher's own that stood in the group would die. A kernel keeps one signal of a kind at most, so fewer may
     /// arrive.
     @Test
@@ -171,7 +171,7 @@ final class SignalsProcessIT extends WithScenario {
         }
     }
 
-    /// D8. `drop: [ALL]`, `add: [CHOWN, SETUID, SETGID]`.
+    /// `drop: [ALL]`, `add: [CHOWN, SETUID, SETGID]`.
     @Test
     @NeedsRoot
     @DisplayName(

@@ -19,7 +19,6 @@ final class DemoConsulIT {
     @TempDir
     private Path directory;
 
-    /// F8.
     @Test
     void printsCommandsThatWorkAndReplacesAServerWhoseConsulIsKilled() {
         try (Running demo = Command.java(

@@ -380,7 +380,6 @@ final class Ec2ClientTest {
                 endpoint(region, Map.of("AWS_USE_FIPS_ENDPOINT", fips, "AWS_USE_DUALSTACK_ENDPOINT", dualStack)));
     }
 
-    /// D10
     @ParameterizedTest
     @ValueSource(strings = {"RegionOne", "local", "eu-west-1"})
     void takesAnyRegionAtAnEndpointOfTheUsersOwn(String region) {

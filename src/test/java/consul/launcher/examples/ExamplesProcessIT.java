@@ -37,8 +37,8 @@ final class ExamplesProcessIT {
     private Path directory;
 
     /// A mistake of each kind that the models can find, then of those that show only between the parts: the file,
-    /// what is right, what is wrong, what is told. F9: placeholders left, mistyped flags and variables, a client
-    /// that can't be a member of the servers' cluster; F10: a rollback of servers.
+    /// what is right, what is wrong, what is told. Also placeholders left, mistyped flags and variables, a client
+    /// that can't be a member of the servers' cluster, and a rollback of servers.
     private static final String MISTAKES = """
             server-task.json | "stopTimeout" | "stopTimeOut" | stopTimeOut
             server-task.json | "host", | "hosts", | networkMode
@@ -75,7 +75,7 @@ final class ExamplesProcessIT {
             registrator-task.json | ecr.eu-central-1 | ecr.REGION | REGION is no region
             execution-role-policy.json | secretsmanager:eu-central-1 | secretsmanager:eu-central-1a | eu-central-1a is no region
             application-task.json | "awslogs-region": "eu-central-1" | "awslogs-region": "REGION" | REGION is no region
-            client-task.json | -datacenter=eu-central-1 | -datacenter=REGION | REGION stands for your own
+            client-task.json | -datacenter=dc1 | -datacenter=REGION | REGION stands for your own
             server-task.json | "-server" | "-sever" | no flag -sever: did you mean -server?
             client-task.json | -datacenter= | -datacentre= | no flag -datacentre: did you mean -datacenter?
             cluster.yaml | Command: [agent, -server] | Command: [agent, -server, -nod, x] | no flag -nod: did you mean -node?
@@ -83,7 +83,7 @@ final class ExamplesProcessIT {
             client-task.json | "TAG_KEY" | "TAG_KYE" | no variable TAG_KYE: did you mean TAG_KEY?
             server-task.json | "CONSUL_ENCRYPT" | "CONSUL_ENCRPYT" | did you mean CONSUL_ENCRYPT?
             client-task.json | "value": "main" | "value": "mian" | the tag consul-cluster=mian isn't that of the servers
-            client-task.json | -datacenter=eu-central-1 | -datacenter=eu-west-1 | the datacenter eu-west-1 isn't that of the servers
+            client-task.json | -datacenter=dc1 | -datacenter=eu-west-1 | the datacenter eu-west-1 isn't that of the servers
             client-task.json | gossip-AbCdEf | gossip-AbCdEg | the gossip key
             cluster.yaml | Key: consul-cluster, Value: {Ref: "AWS::StackName"} | Key: consul-cluster, Value: main | no autoscaling group gives its instances the tag
             server-service.json | "rollback": false | "rollback": true | puts an older Consul onto
@@ -124,7 +124,7 @@ final class ExamplesProcessIT {
         Files.writeString(file, text.replace(right, wrong));
     }
 
-    /// F10: a client holds no data of an older Consul, so its service may be rolled back.
+    /// A client holds no data of an older Consul, so its service may be rolled back.
     @Test
     void allowsARollbackOfClients() throws IOException {
         Path copies = copyOfTheExamples("rollback");

@@ -120,7 +120,7 @@ final class HttpClientTest {
         assertEquals(1, server.getRequestCount());
     }
 
-    /// D7: what the server can't have acted on may be sent again.
+    /// What the server can't have acted on may be sent again.
     @ParameterizedTest
     @MethodSource("clients")
     void distinguishesWhatWasNotSentFromWhatWasNotAnswered(HttpClient client) {

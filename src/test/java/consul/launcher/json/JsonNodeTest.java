@@ -184,7 +184,7 @@ final class JsonNodeTest {
         }
     }
 
-    /// F13: as nodes they take twenty times as much memory as the text.
+    /// As nodes they take twenty times as much memory as the text.
     @ParameterizedTest
     @ValueSource(strings = {"1", "[]", "{\"a\":[1]}", "[[],[],[]]"})
     void refusesMoreValuesThanADocumentOfConsulHas(String value) {

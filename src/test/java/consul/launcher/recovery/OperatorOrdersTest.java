@@ -139,7 +139,7 @@ final class OperatorOrdersTest {
     }
 
     @Test
-    @DisplayName("F14: a damaged ledger is named")
+    @DisplayName("a damaged ledger is named")
     void tellsOfADamagedLedger() throws IOException {
         disk.texts.put("launcher/ledger", "\n");
 

@@ -104,7 +104,7 @@ final class QuorumRecoveryTest {
         assertEquals(mode == RecoveryMode.AUTO ? List.of("stop", "start") : List.of(), it.did, it.said::toString);
     }
 
-    /// D6 and F1: Consul logs each refusal as an error.
+    /// Consul logs each refusal as an error.
     @Test
     void seldomAsksAnAgentThatRefuses() {
         QuorumRecovery launcher = it.launcher();
@@ -140,7 +140,7 @@ final class QuorumRecoveryTest {
     }
 
     @Test
-    @DisplayName("F2: status tells of the missing leader with the first poll, and of what was decided later")
+    @DisplayName("status tells of the missing leader with the first poll, and of what was decided later")
     void tellsOfTheMissingLeaderAtOnce() throws IOException {
         it.mode = RecoveryMode.ADVISE;
         QuorumRecovery launcher = lost();
@@ -367,7 +367,7 @@ final class QuorumRecoveryTest {
     }
 
     @Test
-    @DisplayName("D11: where the raft directory can't be copied, Consul isn't stopped")
+    @DisplayName("where the raft directory can't be copied, Consul isn't stopped")
     void stopsNothingThatCanNotBeCopied() {
         QuorumRecovery launcher = lost();
         it.onAskedForLeader = () -> it.disk.broken.add("raft-before-b8ff16ce997b.part");

@@ -217,7 +217,7 @@ final class RecoveryFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "["})
-    @DisplayName("F11: with a damaged journal, a peers.json that may be anybody's stops the start")
+    @DisplayName("with a damaged journal, a peers.json that may be anybody's stops the start")
     void startsWithNoDoubtfulPeersJson(String planned) throws IOException {
         files.apply(HASH, PEERS, CLOCK);
         write("launcher/journal", "");
@@ -262,7 +262,7 @@ final class RecoveryFilesTest {
     // ---- the copy
 
     @Test
-    @DisplayName("D11: with Consul stopped, only what it still wrote to is copied")
+    @DisplayName("with Consul stopped, only what it still wrote to is copied")
     void copiesTheBulkBeforehand() throws IOException {
         for (Path path : tree(data.resolve("raft"))) {
             Files.setLastModifiedTime(path, FileTime.from(Instant.EPOCH));
@@ -287,7 +287,7 @@ final class RecoveryFilesTest {
     }
 
     @Test
-    @DisplayName("D11: a file that was changed within a tick of the clock is copied again")
+    @DisplayName("a file that was changed within a tick of the clock is copied again")
     void copiesAgainWhatMayHaveChanged() throws IOException {
         files.prepareBackup(HASH, CLOCK);
         FileTime modified = Files.getLastModifiedTime(data.resolve("raft/raft.db"));
@@ -299,7 +299,7 @@ final class RecoveryFilesTest {
     }
 
     @Test
-    @DisplayName("D11: a copy that takes too long is given up, before Consul is stopped if that can be told")
+    @DisplayName("a copy that takes too long is given up, before Consul is stopped if that can be told")
     void givesACopyUpThatTakesTooLong() throws IOException {
         AtomicLong asked = new AtomicLong();
         InstantSource slow = () -> Instant.EPOCH.plusSeconds(20 * asked.getAndIncrement());
@@ -317,7 +317,7 @@ final class RecoveryFilesTest {
     }
 
     @Test
-    @DisplayName("D11: without space for it, no copy is begun")
+    @DisplayName("without space for it, no copy is begun")
     void copiesNothingWithoutSpace() throws IOException {
         try (RandomAccessFile segment =
                 new RandomAccessFile(data.resolve("raft/1-0.wal").toFile(), "rw")) {
@@ -331,7 +331,7 @@ final class RecoveryFilesTest {
     }
 
     @Test
-    @DisplayName("D11: a write-ahead log, whose segments are long before they are full, is copied byte for byte")
+    @DisplayName("a write-ahead log, whose segments are long before they are full, is copied byte for byte")
     void copiesAWriteAheadLog() throws IOException {
         try (RandomAccessFile segment =
                 new RandomAccessFile(data.resolve("raft/1-0.wal").toFile(), "rw")) {
@@ -496,7 +496,7 @@ final class RecoveryFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", "ledger", "complete", "peers.json", "audit.log"})
-    @DisplayName("F14: a file of 27 MB is damaged")
+    @DisplayName("a file of 27 MB is damaged")
     void goesOnWithoutAFileThatIsTooLarge(String name) throws IOException {
         try (RandomAccessFile large =
                 new RandomAccessFile(write("launcher/" + name, "").toFile(), "rw")) {

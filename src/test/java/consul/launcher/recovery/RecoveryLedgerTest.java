@@ -194,7 +194,6 @@ class RecoveryLedgerTest {
         assertThrows(IOException.class, () -> RecoveryLedger.read(TEXT.replace("name id-a i-0000000d\n", line)));
     }
 
-    /// F14.
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "\n\n\n", "\0\0\0\0", "\0\n"})
     void isNotReadFromAnEmptyFile(String text) {

@@ -451,7 +451,7 @@ final class AgentWatchTest {
         log.assertHas("leadership handed over to 10.0.0.2:8300");
     }
 
-    /// D1: `CONSUL_HTTP_ADDR` leads to another agent.
+    /// `CONSUL_HTTP_ADDR` leads to another agent.
     @ParameterizedTest
     @EnumSource(
             value = LeaveMode.class,
@@ -478,7 +478,7 @@ final class AgentWatchTest {
         assertEquals(1, log.count("nothing is done to it"), log::toString);
     }
 
-    /// D5: HTTPS is wanted, or nobody listens.
+    /// HTTPS is wanted, or nobody listens.
     @Test
     void saysOnceWhyTheAgentCannotBeAsked() {
         agent.next.put(LEADER, reply(400, ""));
@@ -490,7 +490,7 @@ final class AgentWatchTest {
         assertTrue(log.has("HTTP 503") && log.has("CONSUL_CACERT"), log::toString);
     }
 
-    /// F1: learnt in the first polls, not in the incident.
+    /// Learnt in the first polls, not in the incident.
     @Test
     void saysWhichFeatureLacksWhichRuleAndWhenItIsMended() {
         features = EnumSet.complementOf(EnumSet.of(Feature.SNAPSHOTS));
@@ -535,7 +535,7 @@ final class AgentWatchTest {
                 .collect(Collectors.joining(",", "[", "]"));
     }
 
-    /// D6: each question for a leader is an error in the log of a client that finds no server.
+    /// Each question for a leader is an error in the log of a client that finds no server.
     @Test
     void doesNotAskAClientForItsLeaderBeforeItSeesAServer() {
         Member client = new Member("n", "10.0.0.9", 8301, Member.Status.ALIVE, Map.of("role", "node"));
@@ -551,7 +551,7 @@ final class AgentWatchTest {
         assertEquals(asked, asked(MEMBERS), "one that is ready is only asked for its leader");
     }
 
-    /// D6: the agent doesn't listen yet when it is asked for its members, and does a moment later.
+    /// The agent doesn't listen yet when it is asked for its members, and does a moment later.
     @Test
     void doesNotAskAClientForItsLeaderWhenItCouldNotAskForMembers() {
         agent.members = List.of(agent.as(Member.Status.FAILED));

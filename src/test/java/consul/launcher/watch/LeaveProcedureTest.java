@@ -229,7 +229,7 @@ final class LeaveProcedureTest {
                         .build());
     }
 
-    /// D7: above its limit of connections Consul answers 429 or closes them.
+    /// Above its limit of connections Consul answers 429 or closes them.
     @ParameterizedTest
     @MethodSource("turnedAway")
     void tellsTheAgentAgainToLeaveWhereItWasTurnedAway(MockResponse answer) throws InterruptedException {

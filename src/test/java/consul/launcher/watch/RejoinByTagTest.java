@@ -113,7 +113,7 @@ final class RejoinByTagTest {
         log.assertHas("no leader: joined i-00000002 at 10.0.0.2, found by tag\n");
     }
 
-    /// D12: EC2 shows the first private IPv4 address, and the agent advertises an IPv6 one, or that of a
+    /// EC2 shows the first private IPv4 address, and the agent advertises an IPv6 one, or that of a
     /// second interface. It may also have been given another name than its instance's.
     @Test
     void neverJoinsItselfByAnAddressThatItDoesNotAdvertise() {
