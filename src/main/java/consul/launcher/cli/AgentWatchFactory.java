@@ -1,7 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.watch.FirstJoin;
-import consul.launcher.watch.ServerJoiner;
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.AgentSettings;
@@ -29,9 +27,11 @@ import consul.launcher.recovery.RecoveryFiles;
 import consul.launcher.recovery.SteadyClock;
 import consul.launcher.watch.AgentWatch;
 import consul.launcher.watch.Feature;
+import consul.launcher.watch.FirstJoin;
 import consul.launcher.watch.LifecycleHooks;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.RejoinByTag;
+import consul.launcher.watch.ServerJoiner;
 import consul.launcher.watch.SnapshotSchedule;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,18 +198,19 @@ final class AgentWatchFactory implements AgentWatch.Dependencies {
     }
 
     @Override
-public Optional<FirstJoin> firstJoin(ConsulClient agent) {
-if (!plan.discovery().searchesByTag() || plan.discovery().hasOwnPace()) {
-return Optional.empty();
-}
-// A server that isn't told the cluster's size looks for one other server.
-int servers = role == AgentRole.SERVER ? settings.agent().bootstrapExpect().orElse(2) : 1;
-ServerJoiner joiner = new ServerJoiner(identity().instanceId().orElse(""), agent, agent::at, new SteadyClock());
-return Optional.of(new FirstJoin(joiner, servers, () -> ec2.tagged(Ec2Client.TIMEOUT), Math::random, log));
-}
+    public Optional<FirstJoin> firstJoin(ConsulClient agent) {
+        if (!plan.discovery().searchesByTag() || plan.discovery().hasOwnPace()) {
+            return Optional.empty();
+        }
+        // A server that isn't told the cluster's size looks for one other server.
+        int servers =
+                role == AgentRole.SERVER ? settings.agent().bootstrapExpect().orElse(2) : 1;
+        ServerJoiner joiner = new ServerJoiner(identity().instanceId().orElse(""), agent, agent::at, new SteadyClock());
+        return Optional.of(new FirstJoin(joiner, servers, () -> ec2.tagged(Ec2Client.TIMEOUT), Math::random, log));
+    }
 
-@Override
-public Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
+    @Override
+    public Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
         return role == AgentRole.SERVER && settings.snapshot().location().isPresent()
                 ? Optional.of(new SnapshotSchedule(new SnapshotProcess(settings, data), agent, context.clock(), log))
                 : Optional.empty();

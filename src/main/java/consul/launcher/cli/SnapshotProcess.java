@@ -37,11 +37,11 @@ record SnapshotProcess(Settings settings, Path data) implements SnapshotSchedule
         variables.put("CONSUL_HTTP_ADDR", agent.address().toString());
         variables.put("CONSUL_DATA_DIR", data.toString());
         // The tag may come from the agent's arguments, which the round doesn't get.
-settings.agent().tag().ifPresent(tag -> {
-variables.put(AgentSettings.TAG_KEY, tag.key());
-variables.put(AgentSettings.TAG_VALUE, tag.value());
-});
-return round.start();
+        settings.agent().tag().ifPresent(tag -> {
+            variables.put(AgentSettings.TAG_KEY, tag.key());
+            variables.put(AgentSettings.TAG_VALUE, tag.value());
+        });
+        return round.start();
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /// Client of the EC2 API's DescribeInstances in this instance's region. Calls block, for the time that the caller gives
 /// them and what the source of credentials takes on top. Thread-safe.
 ///
-/// The first request loads the AWS SDK, XML and TLS, so none is to be made before Consul runs.
+/// The first request loads the AWS SDK, XML and TLS, so an ordinary start makes none.
 /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeInstances.html>
 public final class Ec2Client implements Ec2InstanceLookup {
 

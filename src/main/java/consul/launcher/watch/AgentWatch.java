@@ -76,10 +76,10 @@ public final class AgentWatch implements SupervisorListener {
         }
 
         default Optional<FirstJoin> firstJoin(ConsulClient agent) {
-return Optional.empty();
-}
+            return Optional.empty();
+        }
 
-default Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
+        default Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
             return Optional.empty();
         }
     }
@@ -249,7 +249,7 @@ default Optional<SnapshotSchedule> snapshots(ConsulClient agent) {
             Optional<TerminationNotices> notices = dependencies.notices();
             hooks = dependencies.hooks(client).orElse(null);
             snapshots = dependencies.snapshots(client);
-dependencies.firstJoin(client).ifPresent(this::startFirstJoin);
+            dependencies.firstJoin(client).ifPresent(this::startFirstJoin);
             while (!stopped) {
                 try {
                     AgentStatus status = pollReadiness(client);
@@ -284,15 +284,15 @@ dependencies.firstJoin(client).ifPresent(this::startFirstJoin);
     }
 
     /// On a thread of its own, since EC2 or a server may take long to answer.
-private void startFirstJoin(FirstJoin join) {
-try {
-threads.start("join", () -> join.run(sleeper, () -> ready || terminating || stopped));
-} catch (RuntimeException | Error e) {
-log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
-}
-}
+    private void startFirstJoin(FirstJoin join) {
+        try {
+            threads.start("join", () -> join.run(sleeper, () -> ready || terminating || stopped));
+        } catch (RuntimeException | Error e) {
+            log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
+        }
+    }
 
-private Duration pause() {
+    private Duration pause() {
         if (!ready) {
             return STARTUP_POLL_INTERVAL;
         }

@@ -1,8 +1,8 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Durations;
 import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Sleeper;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
@@ -55,16 +55,16 @@ public final class FirstJoin {
     ///
     /// @param isOver whether the agent is ready or is being stopped
     void run(Sleeper sleeper, BooleanSupplier isOver) {
-try {
-retry(sleeper, isOver);
-} catch (RuntimeException | Error e) {
-log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
-} catch (InterruptedException e) {
-Thread.currentThread().interrupt();
-}
-}
+        try {
+            retry(sleeper, isOver);
+        } catch (RuntimeException | Error e) {
+            log.warn(ResourceLimits.explain(e, "a bug in joining the servers"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
-private void retry(Sleeper sleeper, BooleanSupplier isOver) throws InterruptedException {
+    private void retry(Sleeper sleeper, BooleanSupplier isOver) throws InterruptedException {
         Instant end = joiner.clock().instant().plus(LIMIT);
         while (joiner.clock().instant().isBefore(end)) {
             sleeper.sleep(RETRY_INTERVAL);

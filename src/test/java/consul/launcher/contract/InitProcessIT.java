@@ -134,8 +134,7 @@ final class InitProcessIT extends WithScenario {
     /// The starter comes through a pipe, up to the line that decides what to do; when what fills the pipe behind
     /// that has been taken, its lines have run.
     @Test
-    @DisplayName(
-            "rule 25: a stop before the starter has an init or a JVM ends the start of a container without init")
+    @DisplayName("rule 25: a stop before the starter has an init or a JVM ends the start of a container without init")
     void stopsBeforeTheStarterStartsAnything() throws IOException {
         List<String> starter = Files.readAllLines(Scenario.starter());
         int decides = starter.indexOf("case ${1-} in");

@@ -81,8 +81,7 @@ final class LocalConfigProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName(
-            "rule 1: a second command in the container of an agent, or one of the launcher's own, writes nothing")
+    @DisplayName("rule 1: a second command in the container of an agent, or one of the launcher's own, writes nothing")
     void isLeftAloneByOtherCommands() {
         scenario.with("CONSUL_LOCAL_CONFIG", "{}").programs().install("consul-launcher");
         scenario.run("agent", "-dev");

@@ -33,7 +33,7 @@ final class FirstJoinTest {
         client.members = List.of(new Member(client.name, client.ip, 8301, Member.Status.ALIVE, Map.of("role", "node")));
     }
 
-    private void run(double chance)  {
+    private void run(double chance) {
         ConsulClient agent = client.open();
         ServerJoiner joiner = new ServerJoiner(client.name, agent, _ -> agent, () -> now);
         new FirstJoin(joiner, 1, this::tagged, () -> chance, new RecordedLog().log())
@@ -51,7 +51,7 @@ final class FirstJoinTest {
             0 | [2, 6, 14, 30, 62]
             1 | [2, 10, 26, 58]
             """)
-    void triesTheKnownAddressesOftenAndAsksEc2LessAndLess(double chance, String seconds)  {
+    void triesTheKnownAddressesOftenAndAsksEc2LessAndLess(double chance, String seconds) {
         run(chance);
 
         assertEquals(seconds, searchSeconds.toString());
@@ -59,7 +59,7 @@ final class FirstJoinTest {
     }
 
     @Test
-    void asksNoEc2IfConsulHasJoinedByItself()  {
+    void asksNoEc2IfConsulHasJoinedByItself() {
         client.members = List.of(new Member("a", "10.0.0.1", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
 
         run(0);
@@ -68,7 +68,7 @@ final class FirstJoinTest {
     }
 
     @Test
-    void givesUpIfTheTokenIsRefused()  {
+    void givesUpIfTheTokenIsRefused() {
         client.members = List.of();
 
         run(0);
