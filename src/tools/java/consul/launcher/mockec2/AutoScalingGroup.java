@@ -42,8 +42,10 @@ record AutoScalingGroup(
 
     /// An instance is launched or about to end: the group waits if it has a hook for that.
     void begin(String instance, String hook) {
-        waiting.remove(instance);
-        if (!hook.isEmpty()) {
+        if (hook.isEmpty()) {
+            waiting.remove(instance);
+        } else {
+            // In one step: a reader must not take a heartbeat for the end of the action.
             waiting.put(instance, new Action(hook, Instant.now().plus(timeout)));
         }
     }
