@@ -16,6 +16,7 @@ import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
 import consul.launcher.ec2.AutoScalingClient;
@@ -374,6 +375,9 @@ final class DoctorCommand implements Subcommand {
                 return;
             }
             ok("leader", leader);
+            if (role == AgentRole.SERVER && agent.members() instanceof ApiAnswer.Ok(List<Member> members)) {
+                RenamedServers.problems(members).forEach(problem -> problem("members", problem));
+            }
             token(agent, AgentWatchFactory.features(role, settings));
             if (AgentWatchFactory.features(role, settings).contains(Feature.RECOVERY)
                     && settings.recovery().tag().isPresent()) {

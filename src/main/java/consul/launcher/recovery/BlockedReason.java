@@ -35,8 +35,9 @@ enum BlockedReason {
                     + " tag"),
     EC2("EC2 can't be asked which servers are dead", "once EC2 answers, this goes on by itself"),
     NAME_UNKNOWN(
-            "nobody ever saw which instance a voter ran on, so it can't be proven dead",
-            "find the instances behind the raft ids {} yourself; if they are gone for good, write raft/peers.json by"
+            "this server never saw which instance a voter ran on, so it can't be proven dead",
+            "run consul-launcher recovery status on the servers that have survived, which may know; if none does, find"
+                    + " the instances behind the raft ids {} yourself; if they are gone for good, write raft/peers.json by"
                     + " hand (docs/recovery.md)"),
     NOT_AN_INSTANCE(
             "a voter never told which EC2 instance it runs on, so it can't be proven dead",

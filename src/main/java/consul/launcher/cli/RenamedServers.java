@@ -1,0 +1,36 @@
+package consul.launcher.cli;
+
+import consul.launcher.config.Problem;
+import consul.launcher.consul.Member;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the former names of living servers in gossip. The leader removes a member that has left from raft by its
+/// node id, and so can remove the living server for as long as its former name is listed.
+final class RenamedServers {
+
+    private RenamedServers() {}
+
+    static List<Problem> problems(List<Member> members) {
+        Map<String, String> livingNames = new HashMap<>();
+        for (Member member : members) {
+            if (member.isLiveServer()) {
+                member.id().ifPresent(id -> livingNames.put(id, member.name()));
+            }
+        }
+        List<Problem> problems = new ArrayList<>();
+        for (Member member : members) {
+            String living = livingNames.get(member.id().orElse(""));
+            if (living != null && member.isServer() && !member.isLiveServer()) {
+                problems.add(new Problem(
+                        living + " is still listed under its former name " + member.name()
+                                + ", so it can lose its vote",
+                        "run consul force-leave -prune " + member.name()
+                                + ", and stop no server until all are voters"));
+            }
+        }
+        return problems;
+    }
+}
