@@ -119,7 +119,8 @@ final class StartCountsProcessIT {
                 .with(variables)
                 .run()
                 .exits(0);
-        assertTrue(programs.calls("consul").getFirst().arguments().contains("-node=i-0123456789abcdef0"));
+        assertTrue(programs.calls("consul").stream()
+                .anyMatch(call -> call.arguments().contains("-node=i-0123456789abcdef0")));
         return log;
     }
 

@@ -171,6 +171,9 @@ final class InitProcessIT extends WithScenario {
                 if (init.equals("none")) {
                     // As process 1 the starter obeys once its JVM ends, which it does when the agent is ready.
                     answer(asking, "HTTP/1.1 200 OK\r\nContent-Length: 15\r\n\r\n\"10.0.0.1:8300\"");
+                    try (Socket readFromLeader = agent.accept()) {
+                        answer(readFromLeader, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]");
+                    }
                 }
 
                 assertEquals(143, container.await().exitCode());

@@ -49,7 +49,7 @@ final class Starts {
         started = directory.resolve("started");
         Command.of("mkfifo", started).run().exits(0);
         Path consul = Files.createDirectories(directory.resolve("bin")).resolve("consul");
-        Files.writeString(consul, "#!/bin/sh\necho started >\"$BENCH_STARTED\"\n");
+        Files.writeString(consul, "#!/bin/sh\n[ \"$1\" = agent ] || exit 0\necho started >\"$BENCH_STARTED\"\n");
         Files.setPosixFilePermissions(consul, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path script = Files.writeString(
                 directory.resolve("script"),
