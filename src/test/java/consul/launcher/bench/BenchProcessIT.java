@@ -1,0 +1,47 @@
+package consul.launcher.bench;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BenchProcessIT {
+
+    /// Gets the figures in the place of the checkout.
+    @TempDir
+    private Path root;
+
+    private Running.Finished bench(String... arguments) {
+        Path launcher = Command.LAUNCHER.resolve("consul-launcher");
+        return Command.java(Main.class, launcher, "consul", root, root, arguments)
+                .run(Duration.ofMinutes(5));
+    }
+
+    @Test
+    void offersThePartsOfEarlierReleases() {
+        String usage = bench("--help").exits(64).stderr();
+
+        for (String part : List.of("start", "metadata", "memory", "image", "drill", "fleet")) {
+            assertTrue(usage.contains("\n  " + part + " "), usage);
+        }
+    }
+
+    @Test
+    void measuresTheStartWithASlowMetadataService() throws IOException {
+        Files.createDirectory(root.resolve("docs"));
+        for (String page : List.of("README.md", "docs/benchmarks.md")) {
+            Files.copy(Path.of(page), root.resolve(page));
+        }
+
+        String table = bench("metadata", "--rounds", "1").exits(0).stdout();
+
+        assertTrue(table.contains("| after 50 ms |"), table);
+    }
+}
