@@ -121,7 +121,7 @@
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
         </dependency>
-        <!-- Credentials and signatures for the EC2 API, never on the start path; okhttp sends the requests. -->
+        <!-- Credentials and signatures for the EC2 API; okhttp sends the requests. -->
         <dependency>
             <groupId>software.amazon.awssdk</groupId>
             <artifactId>auth</artifactId>
@@ -141,12 +141,12 @@
             <groupId>software.amazon.awssdk</groupId>
             <artifactId>http-auth-aws</artifactId>
         </dependency>
-        <!-- JSON; on the start path only where there is a configuration to read, and then only the streaming parser. -->
+        <!-- JSON. -->
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>
-        <!-- What libraries log. -->
+        <!-- The log. -->
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-simple</artifactId>

@@ -45,8 +45,8 @@ record LauncherContext(
         return new LauncherContext(
                 Settings.read(environment),
                 new FileInputStream(FileDescriptor.in),
-                stream(FileDescriptor.out),
-                new Log(stream(FileDescriptor.err), InstantSource.system()),
+                stdout(),
+                Log.toSlf4j(),
                 InstantSource.system(),
                 Path.of("/proc"),
                 Path.of("/etc"),
@@ -55,8 +55,8 @@ record LauncherContext(
     }
 
     /// Not System.out: its encoding depends on the locale, and Consul's output is UTF-8.
-    private static PrintStream stream(FileDescriptor descriptor) {
-        return new PrintStream(new FileOutputStream(descriptor), false, StandardCharsets.UTF_8);
+    private static PrintStream stdout() {
+        return new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
     }
 
     /// Prints what was asked for, and returns exit code 0.

@@ -1,6 +1,9 @@
 package consul.launcher.cli;
 
 import consul.launcher.config.Environment;
+import consul.launcher.config.ResourceLimits;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /// The entry point: the only class that reads the real environment and ends the JVM.
@@ -9,8 +12,18 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        int code = new Launcher(LauncherContext.real(new Environment(System.getenv()))).run(List.of(args));
         // System.exit has a logger made, 10 ms for which Consul would wait in exec mode.
-        Runtime.getRuntime().halt(code);
+        Runtime.getRuntime().halt(run(List.of(args)));
+    }
+
+    private static int run(List<String> arguments) {
+        try {
+            return new Launcher(LauncherContext.real(new Environment(System.getenv()))).run(arguments);
+        } catch (Error e) {
+            // The log itself couldn't be set up: it needs a file for the time zone.
+            String cause = ResourceLimits.explain(e, "a bug in setting up the log");
+            System.err.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " [ERROR] launcher: " + cause);
+            return LaunchException.UNAVAILABLE;
+        }
     }
 }

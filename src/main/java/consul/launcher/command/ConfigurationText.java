@@ -1,9 +1,10 @@
 package consul.launcher.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Problem;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ public final class ConfigurationText {
 
     private static void readJson(String text, BiConsumer<String, String> values) throws ParseException {
         try {
-            collect("", JsonNode.parseObject(text), values);
+            collect("", Json.parseObject(text), values);
         } catch (JsonException e) {
             throw new ParseException(e.getMessage(), 0);
         }
@@ -78,10 +79,10 @@ public final class ConfigurationText {
     /// Consul takes a list with one object for the object.
     private static void collect(String path, JsonNode node, BiConsumer<String, String> values) {
         if (node.isObject()) {
-            node.members().forEach((key, member) -> collect(path(path, key), member, values));
+            node.forEachEntry((key, member) -> collect(path(path, key), member, values));
         } else if (node.isArray()) {
             node.forEach(element -> collect(path, element, values));
-        } else if (!node.isMissing()) {
+        } else if (node.isValueNode() && !node.isNull()) {
             values.accept(path, node.asText());
         }
     }

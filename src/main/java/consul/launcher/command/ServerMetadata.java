@@ -1,8 +1,8 @@
 package consul.launcher.command;
 
 import consul.launcher.config.Durations;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,8 +42,7 @@ public final class ServerMetadata {
                 return Optional.of(damaged);
             }
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            Instant seen =
-                    Instant.ofEpochSecond(Math.max(0, JsonNode.parse(text).getNumber("last_seen_unix")));
+            Instant seen = Instant.ofEpochSecond(Math.max(0, Json.number(Json.parse(text), "last_seen_unix")));
             Duration most = maxAge.flatMap(Durations::parse).orElse(DEFAULT_MAX_AGE);
             if (!seen.isBefore(now.minus(most))) {
                 return Optional.empty();

@@ -1,7 +1,8 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// An ACL rule that a feature of the launcher needs.
 public enum AclRule {
@@ -29,10 +30,14 @@ public enum AclRule {
     ///
     /// @param node what rules for agents and nodes are asked of
     static String requestBody(List<AclRule> rules, String node) {
-        String segment = node.replace("\\", "\\\\").replace("\"", "\\\"");
-        return rules.stream()
-                .map(rule -> "{\"Resource\":\"" + rule.resource + "\",\"Access\":\"" + rule.access + "\",\"Segment\":\""
-                        + (rule == OPERATOR_READ ? "" : segment) + "\"}")
-                .collect(Collectors.joining(",", "[", "]"));
+        ArrayNode body = JsonNodeFactory.instance.arrayNode();
+        for (AclRule rule : rules) {
+            String segment = rule == OPERATOR_READ ? "" : node;
+            body.addObject()
+                    .put("Resource", rule.resource)
+                    .put("Access", rule.access)
+                    .put("Segment", segment);
+        }
+        return body.toString();
     }
 }

@@ -1,7 +1,8 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,18 +51,18 @@ public record AgentSelf(
     static AgentSelf of(JsonNode json) throws JsonException {
         JsonNode config = json.path("Config");
         Map<String, String> meta = new HashMap<>();
-        for (Map.Entry<String, JsonNode> each : json.path("Meta").members().entrySet()) {
-            meta.put(each.getKey(), each.getValue().text());
+        for (Map.Entry<String, JsonNode> each : json.path("Meta").properties()) {
+            meta.put(each.getKey(), Json.text(each.getValue()));
         }
         return new AgentSelf(
-                config.getText("NodeName"),
-                config.getText("NodeID"),
-                config.getText("Datacenter"),
-                config.getText("Version"),
-                config.getFlag("Server"),
+                Json.text(config, "NodeName"),
+                Json.text(config, "NodeID"),
+                Json.text(config, "Datacenter"),
+                Json.text(config, "Version"),
+                Json.flag(config, "Server"),
                 Member.of(json.path("Member")),
                 meta,
-                config.getFlag("Server")
+                Json.flag(config, "Server")
                         ? Optional.of(RaftStats.of(json.path("Stats").path("raft")))
                         : Optional.empty());
     }

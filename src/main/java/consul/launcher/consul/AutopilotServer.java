@@ -1,7 +1,8 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.util.List;
 
 /// A server as the leader sees it, `/v1/operator/autopilot/health`.
@@ -12,16 +13,17 @@ import java.util.List;
 public record AutopilotServer(String id, String serfStatus, boolean voter, boolean healthy) {
 
     static List<AutopilotServer> list(String text) throws JsonException {
-        JsonNode json = JsonNode.parse(text);
+        JsonNode json = Json.parse(text);
         // Null until the leader's first check.
-        return json.path("Servers").isMissing() && !json.getFlag("Healthy")
+        return json.path("Servers").isMissingNode() && !Json.flag(json, "Healthy")
                 ? List.of()
-                : json.getList(
+                : Json.list(
+                        json,
                         "Servers",
                         server -> new AutopilotServer(
-                                server.getText("ID"),
-                                server.getText("SerfStatus"),
-                                server.getFlag("Voter"),
-                                server.getFlag("Healthy")));
+                                Json.text(server, "ID"),
+                                Json.text(server, "SerfStatus"),
+                                Json.flag(server, "Voter"),
+                                Json.flag(server, "Healthy")));
     }
 }

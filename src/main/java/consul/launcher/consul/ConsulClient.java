@@ -10,16 +10,12 @@ import consul.launcher.consul.ApiAnswer.Foreign;
 import consul.launcher.consul.ApiAnswer.Ok;
 import consul.launcher.consul.ApiAnswer.Refused;
 import consul.launcher.consul.ApiAnswer.Unreachable;
-import consul.launcher.http.HttpClient;
+import consul.launcher.http.Http;
 import consul.launcher.http.HttpException;
-import consul.launcher.http.HttpRequest;
 import consul.launcher.http.HttpResponse;
-import consul.launcher.http.OkHttpAdapter;
-import consul.launcher.http.PlainHttpClient;
 import consul.launcher.http.UnixSocketFactory;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
-import consul.launcher.json.JsonReader;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +31,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import okhttp3.Dns;
+import okhttp3.HttpUrl;
+import okhttp3.Request;
 import org.jspecify.annotations.Nullable;
 
 /// Client of an agent's HTTP API, for Consul 1.8 and later. Each request is made once, bounded in time and size; a
@@ -66,7 +65,7 @@ public final class ConsulClient {
     ///
     /// @param url what stands before their paths
     /// @param headers the token
-    private record Session(HttpClient http, String url, Map<String, String> headers) {}
+    private record Session(Http http, String url, Map<String, String> headers) {}
 
     private interface Exchange {
         HttpResponse run() throws IOException;
@@ -155,7 +154,7 @@ public final class ConsulClient {
     /// The leader's raft address, empty if this agent knows none. Needs no token.
     public ApiAnswer<String> leader() {
         ApiAnswer<String> answer =
-                get("/v1/status/leader", NO_RULE, text -> JsonNode.parse(text).asText());
+                get("/v1/status/leader", NO_RULE, text -> Json.parse(text).asText());
         // From a client that knows no server.
         return answer instanceof Refused<String> refused && refused.status() == 500 ? new Ok<>("") : answer;
     }
@@ -186,13 +185,13 @@ public final class ConsulClient {
 
     /// The raft addresses of the configuration's servers. A client agent asks a server for them.
     public ApiAnswer<List<String>> peers() {
-        return get("/v1/status/peers", NO_RULE, text -> JsonReader.list(text, JsonNode::text));
+        return get("/v1/status/peers", NO_RULE, text -> Json.list(text, Json::text));
     }
 
     /// The agent's own node id. Parses nothing else: whether a server is ready must not depend on how its version
     /// prints its raft statistics.
     public ApiAnswer<String> nodeId() {
-        return self(json -> json.path("Config").getText("NodeID"), id -> id);
+        return self(json -> Json.text(json.path("Config"), "NodeID"), id -> id);
     }
 
     /// The agent's description of itself, with raft statistics if it is a server.
@@ -200,8 +199,8 @@ public final class ConsulClient {
         return self(AgentSelf::of, AgentSelf::nodeId);
     }
 
-    private <T> ApiAnswer<T> self(JsonReader.Mapper<T> mapper, Function<T, String> nodeId) {
-        return get("/v1/agent/self", AclRule.AGENT_READ.text(), text -> mapper.map(JsonNode.parse(text)))
+    private <T> ApiAnswer<T> self(Json.Mapper<T> mapper, Function<T, String> nodeId) {
+        return get("/v1/agent/self", AclRule.AGENT_READ.text(), text -> mapper.map(Json.parse(text)))
                 .then(self -> own.flatMap(node -> node.differs(nodeId.apply(self)))
                         .<ApiAnswer<T>>map(why -> new Foreign<>(
                                 "the agent at " + address + " is not the one that this launcher started: " + why))
@@ -220,7 +219,7 @@ public final class ConsulClient {
             if (text.contains("ACL support disabled")) {
                 return lacking;
             }
-            List<Boolean> allowed = JsonReader.list(text, each -> each.getFlag("Allow"));
+            List<Boolean> allowed = Json.list(text, each -> Json.flag(each, "Allow"));
             if (allowed.size() != asked.size()) {
                 throw new JsonException(asked.size() + " answers are expected");
             }
@@ -236,7 +235,7 @@ public final class ConsulClient {
     /// The gossip pool of the datacenter. Consul leaves out what a token may not see instead of refusing; since an
     /// agent is always a member itself, an empty list is a denial.
     public ApiAnswer<List<Member>> members() {
-        return get("/v1/agent/members", AclRule.NODE_READ.text(), text -> JsonReader.list(text, Member::of))
+        return get("/v1/agent/members", AclRule.NODE_READ.text(), text -> Json.list(text, Member::of))
                 .then(members -> members.isEmpty() ? new Denied<>(AclRule.NODE_READ.text()) : new Ok<>(members));
     }
 
@@ -281,7 +280,7 @@ public final class ConsulClient {
                 "/v1/operator/raft/transfer-leader" + query,
                 AclRule.OPERATOR_WRITE.text(),
                 timeout,
-                text -> JsonNode.parse(text).getFlag("Success"));
+                text -> Json.flag(Json.parse(text), "Success"));
     }
 
     /// Makes the leader take a server out of the raft configuration, and answers when that is committed. Consul
@@ -318,10 +317,8 @@ public final class ConsulClient {
     private ApiAnswer<Path> transfer(String method, String path, Path file, LongConsumer progress) {
         return answer(MANAGEMENT, 200, _ -> file, () -> {
             Session used = session();
-            HttpRequest request = new HttpRequest(method, used.url() + path, used.headers(), "");
-            OkHttpAdapter http = used.http() instanceof OkHttpAdapter adapter
-                    ? adapter
-                    : new OkHttpAdapter(OkHttpAdapter.settings());
+            Request request = Http.request(method, used.url() + path, used.headers(), "");
+            Http http = used.http();
             return method.equals("GET")
                     ? http.download(request, file, SNAPSHOT_PAUSE, progress)
                     : http.upload(request, file, SNAPSHOT_PAUSE, progress);
@@ -375,7 +372,7 @@ public final class ConsulClient {
     private HttpResponse send(String method, String path, String rule, String body, Duration limit) throws IOException {
         Session used = session();
         Map<String, String> headers = rule.equals(NO_RULE) ? Map.of() : used.headers();
-        return used.http().send(new HttpRequest(method, used.url() + path, headers, body), limit, MAX_BODY);
+        return used.http().send(Http.request(method, used.url() + path, headers, body), limit, MAX_BODY);
     }
 
     /// Renewed when a file that the settings name has changed: tokens and certificates are made after the start, and
@@ -414,16 +411,25 @@ public final class ConsulClient {
         }
     }
 
+    private static Session openCleartext(Address.Tcp tcp, Map<String, String> headers) {
+        if (HttpUrl.parse(tcp.toString()) != null) {
+            return new Session(new Http(Http.cleartext()), tcp.toString(), headers);
+        }
+        // okhttp's URLs can't hold every host that the JDK can, such as an IPv6 address with a zone.
+        Http http = new Http(Http.cleartext().dns(_ -> Dns.SYSTEM.lookup(tcp.host())));
+        return new Session(http, new Address.Tcp(false, "localhost", tcp.port(), tcp.path()).toString(), headers);
+    }
+
     private Session open(ConsulApiSettings current) throws TlsException {
         Map<String, String> headers =
                 current.token().map(token -> Map.of("X-Consul-Token", token)).orElse(Map.of());
         return switch (address) {
             case Address.Unix(Path socket) ->
                 new Session(
-                        new OkHttpAdapter(OkHttpAdapter.settings().socketFactory(new UnixSocketFactory(socket))),
+                        new Http(Http.cleartext().socketFactory(new UnixSocketFactory(socket))),
                         "http://localhost",
                         headers);
-            case Address.Tcp tcp when !tcp.https() -> new Session(new PlainHttpClient(), tcp.toString(), headers);
+            case Address.Tcp tcp when !tcp.https() -> openCleartext(tcp, headers);
             case Address.Tcp tcp -> {
                 // Asked for by the name that its certificate has, and found where it is.
                 String name = current.tls().serverName().orElse(tcp.host());

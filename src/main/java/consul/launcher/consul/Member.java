@@ -1,7 +1,8 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +34,14 @@ public record Member(String name, String address, int port, Status status, Map<S
 
     static Member of(JsonNode json) throws JsonException {
         Map<String, String> tags = new HashMap<>();
-        for (Map.Entry<String, JsonNode> tag : json.path("Tags").members().entrySet()) {
-            tags.put(tag.getKey(), tag.getValue().text());
+        for (Map.Entry<String, JsonNode> tag : json.path("Tags").properties()) {
+            tags.put(tag.getKey(), Json.text(tag.getValue()));
         }
         return new Member(
-                json.getText("Name"),
-                json.getText("Addr"),
-                (int) json.getNumber("Port"),
-                Status.of(json.getNumber("Status")),
+                Json.text(json, "Name"),
+                Json.text(json, "Addr"),
+                (int) Json.number(json, "Port"),
+                Status.of(Json.number(json, "Status")),
                 tags);
     }
 

@@ -1,8 +1,9 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.Durations;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +32,22 @@ public record RaftStats(
 
     /// All values are strings.
     static RaftStats of(JsonNode json) throws JsonException {
-        String contact = json.getText("last_contact");
+        String contact = Json.text(json, "last_contact");
         Optional<Duration> lastContact = Durations.parse(contact);
         if (lastContact.isEmpty() && !contact.equals("never")) {
             throw new JsonException("last_contact is '" + contact + "', a duration or never is expected");
         }
-        long log = json.getNumber("last_log_index");
-        long snapshot = json.getNumber("last_snapshot_index");
+        long log = Json.number(json, "last_log_index");
+        long snapshot = Json.number(json, "last_snapshot_index");
         return new RaftStats(
-                json.getText("state"),
+                Json.text(json, "state"),
                 // A snapshot is ahead of the log after a recovery.
-                json.getNumber(snapshot > log ? "last_snapshot_term" : "last_log_term"),
+                Json.number(json, snapshot > log ? "last_snapshot_term" : "last_log_term"),
                 Math.max(log, snapshot),
-                json.getNumber("commit_index"),
-                json.getNumber("applied_index"),
+                Json.number(json, "commit_index"),
+                Json.number(json, "applied_index"),
                 lastContact,
-                RaftServer.printed(json.getText("latest_configuration")));
+                RaftServer.printed(Json.text(json, "latest_configuration")));
     }
 
     /// Whether it holds nothing: it was never part of a cluster, or lost its disk. Asked for its raft configuration,

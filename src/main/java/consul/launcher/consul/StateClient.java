@@ -1,8 +1,10 @@
 package consul.launcher.consul;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.config.InstanceId;
-import consul.launcher.json.JsonNode;
-import consul.launcher.json.JsonReader;
+import consul.launcher.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -50,13 +52,11 @@ public record StateClient(ConsulClient agent) {
 
     /// Creates a session, which ends between one and two times `life` after it was renewed last.
     public ApiAnswer<String> session(Duration life) {
-        String body = "{\"Name\": \"consul-launcher\", \"TTL\": \"" + life.toSeconds() + "s\"}";
-        return agent.call(
-                "PUT",
-                "/v1/session/create",
-                SESSIONS,
-                body,
-                text -> JsonNode.parse(text).getText("ID"));
+        String body = Json.newObject()
+                .put("Name", "consul-launcher")
+                .put("TTL", life.toSeconds() + "s")
+                .toString();
+        return agent.call("PUT", "/v1/session/create", SESSIONS, body, text -> Json.text(Json.parse(text), "ID"));
     }
 
     public ApiAnswer<String> renew(String session) {
@@ -71,11 +71,11 @@ public record StateClient(ConsulClient agent) {
     /// The keys and, with a slash at the end, the directories at the top.
     public ApiAnswer<List<String>> keys() {
         return orWithout404(
-                list("/v1/kv/?keys&separator=/&consistent", "key_prefix \"\" = \"list\"", JsonNode::text), List.of());
+                list("/v1/kv/?keys&separator=/&consistent", "key_prefix \"\" = \"list\"", Json::text), List.of());
     }
 
     public ApiAnswer<List<String>> nodes() {
-        return list("/v1/catalog/nodes?consistent", AclRule.NODE_READ.text(), node -> node.getText("Node"));
+        return list("/v1/catalog/nodes?consistent", AclRule.NODE_READ.text(), node -> Json.text(node, "Node"));
     }
 
     /// The EC2 instance in a member's node metadata; empty if the catalog has none or can't be read. A server that once
@@ -83,8 +83,8 @@ public record StateClient(ConsulClient agent) {
     public Optional<String> registeredInstance(Member member) {
         String name = URLEncoder.encode(member.name(), StandardCharsets.UTF_8).replace("+", "%20");
         String path = "/v1/catalog/node/" + name + "?stale";
-        ApiAnswer<JsonNode> answer = agent.call("GET", path, AclRule.NODE_READ.text(), "", JsonNode::parse);
-        JsonNode node = answer.toOptional().orElse(JsonNode.MISSING).path("Node");
+        ApiAnswer<JsonNode> answer = agent.call("GET", path, AclRule.NODE_READ.text(), "", Json::parse);
+        JsonNode node = answer.toOptional().orElse(MissingNode.getInstance()).path("Node");
         // An earlier server may have had the same name.
         if (!member.id().equals(Optional.of(node.path("ID").asText()))) {
             return Optional.empty();
@@ -95,10 +95,10 @@ public record StateClient(ConsulClient agent) {
     /// The policies that Consul doesn't make itself, and the tokens beside the anonymous one. The first of these is the
     /// initial management token, which every cluster with ACLs has.
     public ApiAnswer<List<String>> tokensAndPolicies() {
-        JsonReader.Mapper<String> policy =
-                json -> json.getText("ID").startsWith(BUILT_IN) ? "" : "policy " + json.getText("Name");
+        Json.Mapper<String> policy =
+                json -> Json.text(json, "ID").startsWith(BUILT_IN) ? "" : "policy " + Json.text(json, "Name");
         return list("/v1/acl/policies", ACL, policy)
-                .then(policies -> list("/v1/acl/tokens", ACL, json -> json.getText("AccessorID"))
+                .then(policies -> list("/v1/acl/tokens", ACL, json -> Json.text(json, "AccessorID"))
                         .then(tokens -> new ApiAnswer.Ok<>(Stream.concat(
                                         policies.stream().filter(text -> !text.isEmpty()),
                                         tokens.stream()
@@ -108,8 +108,8 @@ public record StateClient(ConsulClient agent) {
                                 .toList())));
     }
 
-    private ApiAnswer<List<String>> list(String path, String rule, JsonReader.Mapper<String> mapper) {
-        return agent.call("GET", path, rule, "", text -> JsonReader.list(text, mapper));
+    private ApiAnswer<List<String>> list(String path, String rule, Json.Mapper<String> mapper) {
+        return agent.call("GET", path, rule, "", text -> Json.list(text, mapper));
     }
 
     private static boolean isTrue(String text) {
@@ -122,11 +122,14 @@ public record StateClient(ConsulClient agent) {
     /// @param note shown with the check
     public ApiAnswer<String> register(String service, Duration life, String note) {
         String rule = "service \"" + service + "\" = \"write\"";
-        String body = "{\"Name\": \"" + service + "\", \"Check\": {\"CheckID\": \"" + service + "\", \"TTL\": \""
-                + life.toSeconds() + "s\", \"Status\": \"passing\"}}";
+        ObjectNode body = Json.newObject().put("Name", service);
+        body.putObject("Check")
+                .put("CheckID", service)
+                .put("TTL", life.toSeconds() + "s")
+                .put("Status", "passing");
         String path = "/v1/agent/check/pass/" + service + "?note="
                 + URLEncoder.encode(note, StandardCharsets.UTF_8).replace("+", "%20");
-        return agent.call("PUT", "/v1/agent/service/register", rule, body, text -> text)
+        return agent.call("PUT", "/v1/agent/service/register", rule, body.toString(), text -> text)
                 .then(_ -> agent.call("PUT", path, rule, "", text -> text));
     }
 

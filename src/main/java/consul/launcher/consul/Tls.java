@@ -2,7 +2,7 @@ package consul.launcher.consul;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.DirectoryListing;
-import consul.launcher.http.OkHttpAdapter;
+import consul.launcher.http.Http;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +34,8 @@ final class Tls {
     private Tls() {}
 
     /// @param host where to connect, whatever host a URL names
-    static OkHttpAdapter client(ConsulApiSettings.Tls settings, String host) throws TlsException {
-        OkHttpClient.Builder builder = OkHttpAdapter.settings().dns(_ -> Dns.SYSTEM.lookup(host));
+    static Http client(ConsulApiSettings.Tls settings, String host) throws TlsException {
+        OkHttpClient.Builder builder = Http.settings().dns(_ -> Dns.SYSTEM.lookup(host));
         try {
             X509TrustManager trust = settings.verifies() ? trust(settings) : new TrustEverybody();
             SSLContext context = SSLContext.getInstance("TLS");
@@ -45,7 +45,7 @@ final class Tls {
                 // CONSUL_HTTP_SSL_VERIFY=false: what its user asked for, as Consul's own tools do it.
                 builder.hostnameVerifier((_, _) -> true);
             }
-            return new OkHttpAdapter(builder);
+            return new Http(builder);
         } catch (TlsException e) {
             throw e;
         } catch (GeneralSecurityException | IOException e) {

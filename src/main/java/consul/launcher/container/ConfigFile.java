@@ -1,6 +1,8 @@
 package consul.launcher.container;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,8 +17,6 @@ import java.time.temporal.ChronoField;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /// The files that the launcher writes into the configuration directory: `local.json` (rule 9) and Consul's secrets.
@@ -26,8 +26,6 @@ import java.util.zip.CRC32;
 /// with `-config-format` Consul reads every file of that directory, and any other directory may belong to another
 /// volume, or not exist. On a file system that keeps no microseconds the file is taken for the user's and stays.
 public final class ConfigFile {
-
-    private static final String TOKENS = "acl.tokens.";
 
     private ConfigFile() {}
 
@@ -95,20 +93,15 @@ public final class ConfigFile {
 
     /// The secrets as a piece of Consul's configuration.
     static String json(List<Secret> secrets) {
-        String tokens = members(secrets.stream().filter(secret -> secret.key().startsWith(TOKENS)));
-        String others = members(secrets.stream().filter(secret -> !secret.key().startsWith(TOKENS)));
-        return Stream.of(others, tokens.isEmpty() ? "" : "\"acl\":{\"tokens\":{" + tokens + "}}")
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(",", "{", "}"));
-    }
-
-    private static String members(Stream<Secret> secrets) {
-        return secrets.map(secret -> quoted(secret.key().replace(TOKENS, "")) + ":" + quoted(secret.value()))
-                .collect(Collectors.joining(","));
-    }
-
-    /// Of printable ASCII, as secrets are.
-    private static String quoted(String text) {
-        return '"' + text.replaceAll("[\"\\\\]", "\\\\$0") + '"';
+        ObjectNode root = Json.newObject();
+        for (Secret secret : secrets) {
+            List<String> path = List.of(secret.key().split("[.]"));
+            ObjectNode parent = root;
+            for (String name : path.subList(0, path.size() - 1)) {
+                parent = parent.withObjectProperty(name);
+            }
+            parent.put(path.getLast(), secret.value());
+        }
+        return root.toString();
     }
 }

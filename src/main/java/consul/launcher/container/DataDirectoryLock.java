@@ -1,6 +1,5 @@
 package consul.launcher.container;
 
-import consul.launcher.config.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.Set;
 
 /// An exclusive lock on a data directory: one launcher at a time runs an agent on it. A POSIX record lock on a
@@ -27,6 +28,9 @@ public final class DataDirectoryLock implements AutoCloseable {
     private static final String HEAD = "process ";
 
     private static final int MAX_HOLDER = 200;
+
+    private static final DateTimeFormatter WITH_MILLIS =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 
     /// The outcome of an attempt.
     public sealed interface Attempt {}
@@ -100,7 +104,8 @@ public final class DataDirectoryLock implements AutoCloseable {
                 return;
             }
             String text = HEAD + ProcessHandle.current().pid() + " on host "
-                    + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() + " since " + Log.time(now) + "\n";
+                    + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip() + " since "
+                    + WITH_MILLIS.format(now) + "\n";
             channel.truncate(0);
             channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
         } catch (IOException e) {

@@ -5,10 +5,9 @@ import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.ec2.AwsFailure.AwsException;
 import consul.launcher.ec2.AwsService.ErrorAnswer;
+import consul.launcher.http.Http;
 import consul.launcher.http.HttpException;
-import consul.launcher.http.HttpRequest;
 import consul.launcher.http.HttpResponse;
-import consul.launcher.http.OkHttpAdapter;
 import consul.launcher.metadata.Identity;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -26,7 +25,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import okhttp3.Credentials;
-import okhttp3.Headers;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +59,10 @@ final class AwsClient {
 
     /// Sends a signed request.
     interface Exchange {
-        HttpResponse run(OkHttpAdapter http, HttpRequest request, Duration timeout) throws HttpException;
+        HttpResponse run(Http http, Request request, Duration timeout) throws HttpException;
     }
 
-    static HttpResponse exchange(OkHttpAdapter http, HttpRequest request, Duration timeout) throws HttpException {
+    static HttpResponse exchange(Http http, Request request, Duration timeout) throws HttpException {
         return http.send(request, timeout, MAX_RESPONSE_BYTES);
     }
 
@@ -114,7 +112,7 @@ final class AwsClient {
     private final Duration timeout;
     private final BackoffStrategy backoff;
     private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
-    private final OkHttpAdapter http;
+    private final Http http;
 
     AwsClient(AwsService service, Proxies proxies, Ec2Credentials credentials, Duration timeout) {
         this(service, proxies, credentials, timeout, BACKOFF);
@@ -131,7 +129,7 @@ final class AwsClient {
         this.credentials = credentials;
         this.timeout = timeout;
         this.backoff = backoff;
-        http = new OkHttpAdapter(OkHttpAdapter.settings()
+        http = new Http(Http.settings()
                 .protocols(List.of(Protocol.HTTP_1_1))
                 // A name that is looked up for each connection. Never the proxy of the JVM's own settings.
                 .proxy(proxy.map(it ->
@@ -182,7 +180,7 @@ final class AwsClient {
                     .dividedBy(2);
             Duration limit = left.compareTo(timeout) < 0 ? left : timeout;
             try {
-                HttpRequest signed = signed(request, body);
+                Request signed = signed(request, body);
                 return read(action, () -> exchange.run(http, signed, limit), reader, attempt);
             } catch (AwsException e) {
                 boolean again = e.failure.isTransient() && attempt < ATTEMPTS;
@@ -233,10 +231,10 @@ final class AwsClient {
                 texts.getOrDefault("Message", ""),
                 // EC2 spells it in another way than the other services.
                 texts.getOrDefault("RequestID", texts.getOrDefault("RequestId", "")),
-                Optional.ofNullable(Headers.of(response.headers()).getInstant("Date")));
+                Optional.ofNullable(response.headers().getInstant("Date")));
     }
 
-    private HttpRequest signed(Signable request, String body) throws AwsException {
+    private Request signed(Signable request, String body) throws AwsException {
         AwsCredentials identity = credentials.resolve(service);
         SdkHttpRequest signed = signer.sign(sign -> {
                     sign.identity(identity)
@@ -247,7 +245,7 @@ final class AwsClient {
                 .request();
         Map<String, String> headers = new HashMap<>(Map.of("User-Agent", "consul-launcher"));
         signed.forEachHeader((name, values) -> headers.put(name, values.getFirst()));
-        return new HttpRequest(signed.method().name(), signed.getUri().toString(), headers, body);
+        return Http.request(signed.method().name(), signed.getUri().toString(), headers, body);
     }
 
     private static String encoded(String text) {

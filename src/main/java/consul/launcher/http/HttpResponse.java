@@ -1,12 +1,10 @@
 package consul.launcher.http;
 
-import java.util.Map;
 import java.util.Optional;
+import okhttp3.Headers;
 
-/// A response.
-///
-/// @param headers by their names in any case; of a name that comes more than once, the last
-public record HttpResponse(int status, Map<String, String> headers, String body) {
+/// A response whose body has been read.
+public record HttpResponse(int status, Headers headers, String body) {
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));

@@ -1,4 +1,4 @@
-/// The HTTP client: own code for plain connections, okhttp for TLS and proxies.
+/// okhttp with limits of size and time, and with failures that say how far a request got.
 @NullMarked
 package consul.launcher.http;
 

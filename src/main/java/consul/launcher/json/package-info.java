@@ -1,4 +1,4 @@
-/// A small JSON reader.
+/// Jackson with limits of size and depth, and with errors that quote no secret.
 @NullMarked
 package consul.launcher.json;
 

@@ -1,9 +1,10 @@
 package consul.launcher.metadata;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import consul.launcher.config.AwsRegion;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
-import consul.launcher.json.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +99,6 @@ record EcsTask(
 
     private static JsonNode list(JsonNode node, String name) {
         JsonNode value = node.path(name);
-        return value.isArray() ? value : JsonNode.MISSING;
+        return value.isArray() ? value : MissingNode.getInstance();
     }
 }

@@ -1,5 +1,6 @@
 package consul.launcher.metadata;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.AwsRegion;
 import consul.launcher.config.InstanceId;
 import consul.launcher.config.MetadataSettings;
@@ -7,8 +8,8 @@ import consul.launcher.config.MetadataSettings.Mode;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Sleeper;
 import consul.launcher.config.Sourced;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import consul.launcher.metadata.IdentitySource.Found;
 import consul.launcher.metadata.IdentitySource.NotFound;
 import consul.launcher.metadata.IdentitySource.Result;
@@ -155,14 +156,14 @@ public final class IdentityResolver {
         if (wanted.contains(IdentityField.NODE_META) && !settings.ec2Disabled()) {
             MetadataResponse document = new MetadataClient(settings.tryingOnce(), Thread::sleep).ec2(DOCUMENT);
             if (document.isOk()) {
-                takeDocument(JsonNode.object(document.body()));
+                takeDocument(Json.objectOrMissing(document.body()));
             }
         }
     }
 
     private EcsTask task(MetadataResponse response) throws NotResolved {
         try {
-            JsonNode json = JsonNode.parse(response.body());
+            JsonNode json = Json.parse(response.body());
             if (json.isObject()) {
                 return EcsTask.of(json);
             }
@@ -226,7 +227,7 @@ public final class IdentityResolver {
         if (!response.isOk()) {
             return true;
         }
-        JsonNode document = JsonNode.object(response.body());
+        JsonNode document = Json.objectOrMissing(response.body());
         if (!document.isObject()) {
             client.reject(response, "an instance-identity document");
             return true;

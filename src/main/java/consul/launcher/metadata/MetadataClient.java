@@ -2,13 +2,10 @@ package consul.launcher.metadata;
 
 import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.Sleeper;
-import consul.launcher.http.HttpClient;
+import consul.launcher.http.Http;
 import consul.launcher.http.HttpException;
 import consul.launcher.http.HttpException.Kind;
-import consul.launcher.http.HttpRequest;
 import consul.launcher.http.HttpResponse;
-import consul.launcher.http.OkHttpAdapter;
-import consul.launcher.http.PlainHttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import okhttp3.Request;
 
 /// Client of the metadata services of EC2 and ECS. Retries within one total time, and records every attempt. Never
 /// uses a proxy, which would get its own identity. For one thread.
@@ -50,7 +48,7 @@ final class MetadataClient {
 
     private final MetadataSettings settings;
     private final Sleeper sleeper;
-    private final HttpClient http;
+    private final Http http;
     private final List<String> attempts = new ArrayList<>();
 
     /// What is left for requests and pauses.
@@ -68,7 +66,7 @@ final class MetadataClient {
                         + settings.ecsEndpoint().orElse(""))
                 .toLowerCase(Locale.ROOT)
                 .contains("https:");
-        this.http = tls ? new OkHttpAdapter(OkHttpAdapter.settings()) : new PlainHttpClient();
+        this.http = new Http(tls ? Http.settings() : Http.cleartext());
     }
 
     /// Forgets the attempts so far, and starts the total time anew.
@@ -104,7 +102,8 @@ final class MetadataClient {
 
     /// Reads the metadata of the ECS task.
     MetadataResponse task() {
-        return exchange(HttpRequest.get(settings.ecsEndpoint().orElseThrow() + "/task", Map.of()), MAX_TASK_BYTES);
+        return exchange(
+                Http.request("GET", settings.ecsEndpoint().orElseThrow() + "/task", Map.of(), ""), MAX_TASK_BYTES);
     }
 
     /// Reads a path of EC2's metadata. If there is no session token, returns the response to the request for it.
@@ -129,8 +128,8 @@ final class MetadataClient {
     private MetadataResponse readEc2(String path) {
         String endpoint = settings.ec2Endpoint().value();
         if (session.isEmpty()) {
-            MetadataResponse token = exchange(
-                    new HttpRequest("PUT", endpoint + TOKEN_PATH, Map.of(TOKEN_TTL, TTL_SECONDS), ""), MAX_BYTES);
+            MetadataResponse token =
+                    exchange(Http.request("PUT", endpoint + TOKEN_PATH, Map.of(TOKEN_TTL, TTL_SECONDS), ""), MAX_BYTES);
             if (token.isOk() && !MetadataFormats.isToken(token.body())) {
                 return reject(token, "a session token");
             }
@@ -140,10 +139,10 @@ final class MetadataClient {
             }
             session = Optional.of(version1 ? Map.of() : Map.of(TOKEN, token.body()));
         }
-        return exchange(HttpRequest.get(endpoint + path, session.orElseThrow()), MAX_BYTES);
+        return exchange(Http.request("GET", endpoint + path, session.orElseThrow(), ""), MAX_BYTES);
     }
 
-    private MetadataResponse exchange(HttpRequest request, int maxBytes) {
+    private MetadataResponse exchange(Request request, int maxBytes) {
         MetadataResponse response = send(request, maxBytes);
         for (int attempt = 1; isTriedAgain(response, attempt) && pause(response, attempt); attempt++) {
             response = send(request, maxBytes);
@@ -183,7 +182,7 @@ final class MetadataClient {
         }
     }
 
-    private MetadataResponse send(HttpRequest request, int maxBytes) {
+    private MetadataResponse send(Request request, int maxBytes) {
         String shown = request.method() + " " + request.url();
         if (!left.isPositive()) {
             return recorded(outOfTime(shown));

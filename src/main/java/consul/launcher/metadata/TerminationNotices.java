@@ -2,7 +2,7 @@ package consul.launcher.metadata;
 
 import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.MetadataSettings.Mode;
-import consul.launcher.json.JsonNode;
+import consul.launcher.json.Json;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -72,13 +72,14 @@ public final class TerminationNotices {
     }
 
     private static String action(String body) {
-        return JsonNode.object(body).path("action").asText();
+        return Json.objectOrMissing(body).path("action").asText();
     }
 
     /// Empty if the notice has no time that can be read.
     private static String time(String body) {
         try {
-            return " at " + Instant.parse(JsonNode.object(body).path("time").asText());
+            return " at "
+                    + Instant.parse(Json.objectOrMissing(body).path("time").asText());
         } catch (DateTimeParseException e) {
             return "";
         }

@@ -1,8 +1,9 @@
 package consul.launcher.snapshot;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.FileErrors;
+import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import consul.launcher.json.JsonNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,13 +67,13 @@ public record SnapshotArchive(
             // Everything up to the end counts for the archive's own checksum.
             tar.readAll(Okio.blackhole());
             verify(file, sums, texts.getOrDefault(SUMS, ""));
-            JsonNode meta = JsonNode.parse(texts.getOrDefault(META, ""));
+            JsonNode meta = Json.parse(texts.getOrDefault(META, ""));
             return new SnapshotArchive(
-                    meta.getText("ID"),
-                    meta.getNumber("Index"),
-                    meta.getNumber("Term"),
-                    meta.getNumber("Version"),
-                    meta.getNumber("Size"),
+                    Json.text(meta, "ID"),
+                    Json.number(meta, "Index"),
+                    Json.number(meta, "Term"),
+                    Json.number(meta, "Version"),
+                    Json.number(meta, "Size"),
                     entries,
                     archive.hash().hex());
         } catch (FileSystemException e) {

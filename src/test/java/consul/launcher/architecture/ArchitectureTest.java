@@ -24,7 +24,7 @@ final class ArchitectureTest {
             Map.entry("json", Set.of()),
             Map.entry("http", Set.of()),
             Map.entry("config", Set.of("json")),
-            Map.entry("container", Set.of("config")),
+            Map.entry("container", Set.of("config", "json")),
             Map.entry("metadata", Set.of("config", "http", "json")),
             Map.entry("ec2", Set.of("config", "http", "json", "metadata")),
             Map.entry("datadir", Set.of("config")),

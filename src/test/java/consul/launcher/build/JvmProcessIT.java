@@ -50,6 +50,19 @@ final class JvmProcessIT {
     }
 
     @Test
+    void logsInConsulsFormWhateverTheTimeZoneAndTheLocale() {
+        String log = Command.launcher("nothing")
+                .with("TZ", "Asia/Tokyo")
+                .with("LC_ALL", "C")
+                .run()
+                .exits(64)
+                .stderr();
+
+        String time = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z";
+        assertTrue(log.matches(time + " \\[ERROR] launcher: unknown command '.*: consul-launcher run agent …\n"), log);
+    }
+
+    @Test
     void neverRunsTheCodeOfAnEarlierJar() throws IOException {
         Path copy = copyOfTheLauncher();
         Path source = Files.writeString(home.resolve("Main.java"), """

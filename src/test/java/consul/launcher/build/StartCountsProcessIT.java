@@ -27,9 +27,8 @@ final class StartCountsProcessIT {
 
     private static final String ADDRESS = "127.0.43.2";
 
-    /// Twice the classes that a start sets up before Consul runs; each is code that runs for the first time,
-    /// interpreted.
-    private static final int MAX_CLASSES = 1400;
+    /// A start sets up about 1,800 classes before Consul runs; each is code that runs for the first time, interpreted.
+    private static final int MAX_CLASSES = 2500;
 
     /// The JDK's that are not in the cache: its own events, and what the training had no use for.
     private static final int MAX_JDK_CLASSES = 10;
@@ -64,9 +63,10 @@ final class StartCountsProcessIT {
 
         List<String> others;
         try (Stream<String> lines = Files.lines(log)) {
-            // With $$ in their names are those that the JDK makes for a switch or a lambda when it first runs.
+            // The JDK makes those with $$ or LambdaForm in their names when a switch or a call first runs.
             others = lines.filter(line -> line.contains(" source: "))
                     .filter(line -> !line.contains("shared objects file") && !line.contains("$$"))
+                    .filter(line -> !line.contains("LambdaForm$"))
                     .toList();
         }
         assertEquals(

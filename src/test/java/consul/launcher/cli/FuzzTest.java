@@ -40,9 +40,7 @@ final class FuzzTest {
     /// What DESIGN and the contract name, without Consul's own: it never runs here.
     private static final Set<Integer> EXIT_CODES = Set.of(0, 1, 64, 69, 78, 126, 127);
 
-    private static final Pattern LOG_LINE = Pattern.compile(
-            "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z \\[(INFO|WARN|ERROR)] {1,2}launcher: .+",
-            Pattern.DOTALL);
+    private static final Pattern LOG_LINE = Pattern.compile("\\[(INFO|WARN|ERROR)] {1,2}launcher: .+", Pattern.DOTALL);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

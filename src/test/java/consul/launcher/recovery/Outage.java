@@ -97,10 +97,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     Runnable onLog = () -> {};
 
     final RecordedLog said = new RecordedLog();
-    final Log log = said.log(() -> {
-        onLog.run();
-        return Instant.EPOCH;
-    });
+    final Log log = said.log(() -> onLog.run());
 
     Outage() {
         for (String letter : List.of("a", "b", "c")) {

@@ -12,8 +12,6 @@ import consul.launcher.ec2.DescribeInstancesResult;
 import consul.launcher.ec2.Ec2InstanceLookup;
 import consul.launcher.process.AgentControl;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,7 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.slf4j.event.Level;
 
 /// The launcher on one server: the real [QuorumRecovery] with simulated agents, EC2, files and process. Time passes
 /// in what takes some, so that other servers act meanwhile, and the launcher can be killed there.
@@ -180,7 +180,7 @@ final class SimulatedLauncher {
     private final class Run implements Agents, Ec2InstanceLookup, AgentControl {
 
         private final RecoveryFiles place = new RecoveryFiles(new SimulatedFiles(this));
-        private final Log log = new Log(new Lines(), clock);
+        private final Log log = new Log(new Lines());
         private final QuorumRecovery recovery =
                 new QuorumRecovery(history.settings, server.id, place, this, this, this, clock, log) {
                     @Override
@@ -366,17 +366,12 @@ final class SimulatedLauncher {
     }
 
     /// The log, in which nothing may be said twice in a row.
-    private final class Lines extends PrintStream {
+    private final class Lines implements BiConsumer<Level, String> {
 
         private String last = "";
 
-        private Lines() {
-            super(OutputStream.nullOutputStream());
-        }
-
         @Override
-        public void print(Object line) {
-            String text = line.toString().substring(line.toString().indexOf("launcher: "));
+        public void accept(Level level, String text) {
             if (text.equals(last) && !text.contains("an operator orders")) {
                 oracle.report(Oracle.Kind.REPEATED_LOG, history.now, text);
             }

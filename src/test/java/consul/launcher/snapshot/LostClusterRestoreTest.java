@@ -199,7 +199,7 @@ final class LostClusterRestoreTest {
                             }
                         },
                         clock,
-                        log.log(clock))
+                        log.log())
                 .run();
     }
 

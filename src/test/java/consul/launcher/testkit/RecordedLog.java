@@ -6,7 +6,6 @@ import consul.launcher.config.Log;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.regex.Pattern;
 
 /// What the launcher logs, or prints, for a test to read. As text it is all of it.
@@ -20,11 +19,14 @@ public final class RecordedLog {
     }
 
     public Log log() {
-        return log(InstantSource.system());
+        return log(() -> {});
     }
 
-    public Log log(InstantSource clock) {
-        return new Log(stream, clock);
+    public Log log(Runnable beforeEachLine) {
+        return new Log((level, line) -> {
+            beforeEachLine.run();
+            stream.print("[" + level + "] " + line + "\n");
+        });
     }
 
     public boolean has(String text) {

@@ -22,7 +22,6 @@ import consul.launcher.testkit.RecordedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
@@ -124,10 +123,7 @@ final class AgentWatchTest {
                     whenAThreadStarts.run();
                     Thread.ofPlatform().daemon().name(name).start(work);
                 },
-                log.log(() -> {
-                    whenLogging.run();
-                    return Instant.now();
-                }));
+                log.log(() -> whenLogging.run()));
         watches.add(watch);
         AgentControl control = new AgentControl() {
             @Override

@@ -43,6 +43,9 @@ final class IdleProcessIT {
             "Monitor Deflati",
             "Native Heap Tri");
 
+    /// For timeouts and for the connection pool. They end after a minute without a request.
+    private static final Set<String> OF_OKHTTP = Set.of("Okio Watchdog", "OkHttp TaskRunn");
+
     @TempDir
     Path home;
 
@@ -119,7 +122,7 @@ final class IdleProcessIT {
     private static List<String> threads(long pid) {
         return list(Path.of("/proc", Long.toString(pid), "task")).stream()
                 .map(IdleProcessIT::name)
-                .filter(name -> !OF_THE_JVM.contains(name))
+                .filter(name -> !OF_THE_JVM.contains(name) && !OF_OKHTTP.contains(name))
                 .sorted()
                 .toList();
     }

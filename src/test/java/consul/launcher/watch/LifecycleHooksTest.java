@@ -42,7 +42,7 @@ final class LifecycleHooksTest {
                     return waits;
                 },
                 () -> now,
-                log.log(() -> now));
+                log.log());
     }
 
     private void makeVoter(boolean voter) {

@@ -46,7 +46,7 @@ final class RejoinByTagTest {
                         : stranger.open().at("127.0.0.99"),
                 () -> 1.0,
                 () -> now,
-                log.log(() -> now));
+                log.log());
     }
 
     private static Member member(String name, String address, Member.Status status, boolean server) {

@@ -101,7 +101,7 @@ final class SnapshotScheduleTest {
                 undecided = false;
             }
         };
-        return new SnapshotSchedule(rounds, client, () -> now, log.log(() -> now));
+        return new SnapshotSchedule(rounds, client, () -> now, log.log());
     }
 
     private boolean poll(SnapshotSchedule schedule, String leader) {

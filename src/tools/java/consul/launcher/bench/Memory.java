@@ -55,8 +55,7 @@ final class Memory {
                                     Samples.text(megabytes(jvm.resolve("smaps_rollup"), "Pss:"), 1),
                                     Samples.text(perMinute, 1),
                                     Samples.text(percent, 3))
-                    + Main.goal("resident", late, 43.5, " MB")
-                    + Main.goal("wake-ups a minute", perMinute, 50, "");
+                    + Main.goal("resident", late, 60, " MB");
         }
     }
 

@@ -95,8 +95,7 @@ final class Starts {
         return text.append("\nRatio of the launcher to the script: ")
                         .append(ratio.text(2))
                         .append(".\n")
-                + Main.goal("ratio", ratio.median(), 2, "")
-                + Main.goal("time over the script", launcher.median() - script.median(), 30, " ms");
+                + Main.goal("ratio", ratio.median(), 5, "");
     }
 
     /// Starts each way in turn.

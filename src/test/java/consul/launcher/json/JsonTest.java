@@ -5,21 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class JsonNodeTest {
-
-    private static final ObjectMapper JACKSON =
-            new ObjectMapper().enable(com.fasterxml.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+final class JsonTest {
 
     private static final String DOCUMENT = """
             {"a": {"b": [1, "two", true, null, {"c": -3.5e+2}]}, "text": "x", "yes": "true", "n": "12", "zero": 0, "flag": true,
@@ -30,7 +26,7 @@ final class JsonNodeTest {
 
     private static JsonNode parsed(String text) {
         try {
-            return JsonNode.parse(text);
+            return Json.parse(text);
         } catch (JsonException e) {
             throw new AssertionError(text, e);
         }
@@ -46,29 +42,20 @@ final class JsonNodeTest {
 
     @Test
     void requiresMembersOfAType() throws JsonException {
-        assertEquals("x", document.getText("text"));
-        assertEquals(12, document.getNumber("n"));
-        assertEquals(0, document.getNumber("zero"));
-        assertTrue(document.getFlag("flag"));
-        assertTrue(document.path("a").getList("b", JsonNode::asText).size() == 5);
+        assertEquals("x", Json.text(document, "text"));
+        assertEquals(12, Json.number(document, "n"));
+        assertEquals(0, Json.number(document, "zero"));
+        assertTrue(Json.flag(document, "flag"));
+        assertTrue(Json.list(document.path("a"), "b", JsonNode::asText).size() == 5);
         for (Executable wrong : List.<Executable>of(
-                () -> document.getText("nowhere"),
-                () -> document.getText("zero"),
-                () -> document.getNumber("text"),
-                () -> document.getNumber("big"),
-                () -> document.getFlag("yes"),
-                () -> document.getList("a", JsonNode::asText))) {
+                () -> Json.text(document, "nowhere"),
+                () -> Json.text(document, "zero"),
+                () -> Json.number(document, "text"),
+                () -> Json.number(document, "big"),
+                () -> Json.flag(document, "yes"),
+                () -> Json.list(document, "a", JsonNode::asText))) {
             assertThrows(JsonException.class, wrong);
         }
-    }
-
-    @Test
-    void goesThroughLists() {
-        List<String> texts = new ArrayList<>();
-        document.path("a").path("b").forEach(node -> texts.add(node.asText()));
-
-        assertEquals(List.of("1", "two", "true", "", ""), texts);
-        assertFalse(document.path("text").iterator().hasNext());
     }
 
     /// Beside what [#saysWhereAndWhatIsWrong] has.
@@ -78,14 +65,14 @@ final class JsonNodeTest {
                 [  {"a"}  {"a":}  [1,]  [1 2]  [,]  "  "\\  "\\u00g0"  "\\u00"  "\\u００４１"  tru  nul  truee
                 1 2  01  -  1.  .5  1e  +1  {} {}  ]  'a'  NaN  \uFEFF{}""";
         for (String text : texts.split("  |\n")) {
-            assertThrows(JsonException.class, () -> JsonNode.parse(text), text);
+            assertThrows(JsonException.class, () -> Json.parse(text), text);
         }
     }
 
     @Test
     void doesNotFollowEveryDepth() {
-        assertThrows(JsonException.class, () -> JsonNode.parse("[".repeat(100_000)));
-        assertThrows(JsonException.class, () -> JsonNode.parse("{\"a\":".repeat(100_000)));
+        assertThrows(JsonException.class, () -> Json.parse("[".repeat(100_000)));
+        assertThrows(JsonException.class, () -> Json.parse("{\"a\":".repeat(100_000)));
     }
 
     @ParameterizedTest
@@ -119,8 +106,8 @@ final class JsonNodeTest {
             {"a":{}} {}   | line 1, column 10: something follows the object's closing }
             [1]           | line 1, column 1: expected { to open a JSON object
             "x"           | line 1, column 1: expected { to open a JSON object
-            {"a":01}      | line 1, column 6: not valid JSON
-            {} // done    | line 1, column 4: something follows the object's closing }
+            {"a":01}      | line 1, column 7: not valid JSON
+            {} // done    | line 1, column 4: JSON has no comments
             ~             | line 1, column 1: there is nothing but white space
             """)
     void saysWhereAndWhatIsWrong(String text, String expected) {
@@ -128,8 +115,8 @@ final class JsonNodeTest {
     }
 
     private static String fault(String text) {
-        return String.valueOf(assertThrows(JsonException.class, () -> JsonNode.parseObject(text))
-                .getMessage());
+        return String.valueOf(
+                assertThrows(JsonException.class, () -> Json.parseObject(text)).getMessage());
     }
 
     @ParameterizedTest
@@ -145,66 +132,40 @@ final class JsonNodeTest {
 
     @Test
     void takesNullInThePlaceOfAnObject() throws JsonException {
-        assertEquals(JsonNode.MISSING, JsonNode.parseObject(" null\n"));
-    }
-
-    /// Whatever becomes of a document on its way, both take it or neither does.
-    @ParameterizedTest
-    @CsvSource({"1", "2", "3"})
-    void agreesWithJackson(long seed) {
-        Random random = new Random(seed);
-        for (int i = 0; i < 3000; i++) {
-            StringBuilder text = new StringBuilder(DOCUMENT.strip());
-            for (int j = random.nextInt(3); j >= 0; j--) {
-                int at = random.nextInt(text.length());
-                switch (random.nextInt(3)) {
-                    case 0 -> text.deleteCharAt(at);
-                    case 1 -> text.insert(at, DOCUMENT.charAt(random.nextInt(DOCUMENT.length())));
-                    default -> text.setCharAt(at, (char) random.nextInt(1, 128));
-                }
-            }
-            assertEquals(isJsonForJackson(text.toString()), isJson(text.toString()), text::toString);
-        }
-    }
-
-    private static boolean isJson(String text) {
-        try {
-            JsonNode.parse(text);
-            return true;
-        } catch (JsonException e) {
-            return false;
-        }
-    }
-
-    private static boolean isJsonForJackson(String text) {
-        try {
-            return !JACKSON.readTree(text).isMissingNode();
-        } catch (JsonProcessingException e) {
-            return false;
-        }
+        assertEquals(MissingNode.getInstance(), Json.parseObject(" null\n"));
     }
 
     /// As nodes they take twenty times as much memory as the text.
     @ParameterizedTest
     @ValueSource(strings = {"1", "[]", "{\"a\":[1]}", "[[],[],[]]"})
     void refusesMoreValuesThanADocumentOfConsulHas(String value) {
-        String text = "[" + (value + ",").repeat(60_000) + value + "]";
+        String text = "[" + (value + ",").repeat(160_000) + value + "]";
 
-        assertThrows(JsonException.class, () -> JsonNode.parse(text));
-        assertThrows(JsonException.class, () -> JsonReader.list(text, JsonNode::asText));
+        assertThrows(JsonException.class, () -> Json.parse(text));
+        assertThrows(JsonException.class, () -> Json.list(text, JsonNode::asText));
+    }
+
+    @Test
+    void readsEachElementOfALongListWhole() throws JsonException {
+        List<String> elements = new ArrayList<>();
+        for (int i = 0; i < 5000; i++) {
+            elements.addAll(List.of("\"ü" + i + "\"", Integer.toString(i), "true", "{\"a\":[" + i + "]}"));
+        }
+
+        assertEquals(elements, Json.list(elements.toString(), JsonNode::toString));
     }
 
     @Test
     void readsAListOfMoreValuesElementByElement() throws JsonException {
         String text = "[" + "[1,1,1,1,1,1,1,1,1],".repeat(9_999) + "[]]";
 
-        assertEquals(10_000, JsonReader.list(text, JsonNode::asText).size());
-        assertEquals(List.of(), JsonReader.list(" [ ] ", JsonNode::asText));
+        assertEquals(10_000, Json.list(text, JsonNode::asText).size());
+        assertEquals(List.of(), Json.list(" [ ] ", JsonNode::asText));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "[", "[1", "[1,", "[1,]", "[,1]", "[1 2]", "[1]]", "[1] 2", "[}", "[1:2]"})
     void refusesWhatIsNoListToItsEnd(String text) {
-        assertThrows(JsonException.class, () -> JsonReader.list(text, JsonNode::asText));
+        assertThrows(JsonException.class, () -> Json.list(text, JsonNode::asText));
     }
 }

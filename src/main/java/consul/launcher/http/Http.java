@@ -10,11 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import okhttp3.Call;
 import okhttp3.Connection;
+import okhttp3.ConnectionSpec;
 import okhttp3.EventListener;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -26,8 +27,9 @@ import okio.BufferedSink;
 import okio.BufferedSource;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP by okhttp, wherever there is TLS, a proxy, a Unix domain socket or a large body.
-public final class OkHttpAdapter implements HttpClient {
+/// Sends requests by okhttp: each once, bounded in time and size. Follows no redirect and keeps no connection. Safe for
+/// several threads.
+public final class Http {
 
     private static final Duration LONGEST_TRANSFER = Duration.ofHours(1);
     private static final int LONGEST_TEXT = 64 * 1024;
@@ -35,7 +37,7 @@ public final class OkHttpAdapter implements HttpClient {
     private final OkHttpClient client;
 
     /// @param settings [#settings] with the caller's changes, such as certificates or a proxy
-    public OkHttpAdapter(OkHttpClient.Builder settings) {
+    public Http(OkHttpClient.Builder settings) {
         this.client = settings.build();
     }
 
@@ -49,11 +51,31 @@ public final class OkHttpAdapter implements HttpClient {
                 .fastFallback(false);
     }
 
-    @Override
-    public HttpResponse send(HttpRequest request, Duration timeout, int maxBytes) throws HttpException {
-        boolean hasBody = !request.method().equals("GET");
-        RequestBody body = hasBody ? RequestBody.create(request.body(), null) : null;
-        return send(request, body, timeout, timeout.multipliedBy(2), response -> {
+    /// The [#settings] for `http://` only, with which okhttp doesn't load the JDK's TLS and its trust store.
+    public static OkHttpClient.Builder cleartext() {
+        return settings().connectionSpecs(List.of(ConnectionSpec.CLEARTEXT));
+    }
+
+    /// @param body ignored for a GET
+    /// @throws IllegalArgumentException if the URL or a header is malformed; the message quotes no header's value
+    public static Request request(String method, String url, Map<String, String> headers, String body) {
+        Request.Builder request = new Request.Builder().url(url);
+        request.method(method, method.equals("GET") ? null : RequestBody.create(body, null));
+        try {
+            headers.forEach(request::header);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("a header has a character that isn't printable ASCII");
+        }
+        return request.build();
+    }
+
+    /// Sends a request and waits for the whole response.
+    ///
+    /// @param timeout for the connection, and again for the response
+    /// @param maxBytes the largest body that is accepted
+    /// @throws HttpException if there is no response; [HttpException#kind] tells why
+    public HttpResponse send(Request request, Duration timeout, int maxBytes) throws HttpException {
+        return execute(request, timeout, timeout.multipliedBy(2), response -> {
             BufferedSource source = response.body().source();
             if (source.request(maxBytes + 1L)) {
                 throw new HttpException(Kind.TOO_LONG, response.code(), "more than " + maxBytes + " bytes");
@@ -66,8 +88,7 @@ public final class OkHttpAdapter implements HttpClient {
     ///
     /// @param pause how long nothing may happen
     /// @param progress gets the number of bytes sent so far
-    public HttpResponse upload(HttpRequest request, Path file, Duration pause, LongConsumer progress)
-            throws HttpException {
+    public HttpResponse upload(Request request, Path file, Duration pause, LongConsumer progress) throws HttpException {
         RequestBody body = new RequestBody() {
 
             @Override
@@ -87,16 +108,17 @@ public final class OkHttpAdapter implements HttpClient {
                 }
             }
         };
-        return send(request, body, pause, LONGEST_TRANSFER, response -> text(response.body()));
+        Request withFile = request.newBuilder().method(request.method(), body).build();
+        return execute(withFile, pause, LONGEST_TRANSFER, response -> text(response.body()));
     }
 
     /// Sends a request without a body, and copies the response's body into a file if the status is 200.
     ///
     /// @param pause how long nothing may happen
     /// @param progress gets the number of bytes received so far
-    public HttpResponse download(HttpRequest request, Path file, Duration pause, LongConsumer progress)
+    public HttpResponse download(Request request, Path file, Duration pause, LongConsumer progress)
             throws HttpException {
-        return send(request, null, pause, LONGEST_TRANSFER, response -> {
+        return execute(request, pause, LONGEST_TRANSFER, response -> {
             if (response.code() != 200) {
                 return text(response.body());
             }
@@ -127,8 +149,7 @@ public final class OkHttpAdapter implements HttpClient {
         String read(Response response) throws IOException;
     }
 
-    private HttpResponse send(
-            HttpRequest request, @Nullable RequestBody body, Duration timeout, Duration limit, BodyReader reader)
+    private HttpResponse execute(Request request, Duration timeout, Duration limit, BodyReader reader)
             throws HttpException {
         Progress progress = new Progress();
         Call call = client.newBuilder()
@@ -138,12 +159,10 @@ public final class OkHttpAdapter implements HttpClient {
                 .callTimeout(limit)
                 .eventListener(progress)
                 .build()
-                .newCall(translated(request, body));
+                .newCall(request);
         try (Response response = call.execute()) {
             progress.status = response.code();
-            Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            response.headers().forEach(header -> headers.put(header.getFirst(), header.getSecond()));
-            return new HttpResponse(progress.status, headers, reader.read(response));
+            return new HttpResponse(progress.status, response.headers(), reader.read(response));
         } catch (HttpException e) {
             throw e;
         } catch (InterruptedIOException e) {
@@ -154,12 +173,6 @@ public final class OkHttpAdapter implements HttpClient {
             // Kept, a connection would cost a thread that waits to close it.
             client.connectionPool().evictAll();
         }
-    }
-
-    private static Request translated(HttpRequest request, @Nullable RequestBody body) {
-        Request.Builder translated = new Request.Builder().url(request.url()).method(request.method(), body);
-        request.headers().forEach(translated::header);
-        return translated.build();
     }
 
     private static String reason(Throwable e) {

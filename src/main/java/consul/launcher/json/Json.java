@@ -1,0 +1,160 @@
+package consul.launcher.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Jackson with the launcher's limits, and access to the members that a document must have. A member whose value is
+/// `null` counts as missing, as it does in Consul.
+public final class Json {
+
+    static final int MAX_DEPTH = 100;
+
+    /// Keys, values and brackets of one tree. The heap has 32 MB, and Consul's largest documents have some thousand.
+    static final int MAX_TOKENS = 150_000;
+
+    private static final int MAX_ELEMENTS = 50_000;
+
+    private static final StreamReadConstraints LIST_LIMITS =
+            StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build();
+    private static final StreamReadConstraints TREE_LIMITS =
+            LIST_LIMITS.rebuild().maxTokenCount(MAX_TOKENS).build();
+
+    private static final JsonFactory LISTS = factory(LIST_LIMITS);
+    private static final JsonMapper TREES = JsonMapper.builder(factory(TREE_LIMITS))
+            .disable(JsonNodeFeature.READ_NULL_PROPERTIES)
+            .build();
+
+    /// Makes a value of a list's element.
+    public interface Mapper<T> {
+        T map(JsonNode element) throws JsonException;
+    }
+
+    private Json() {}
+
+    private static JsonFactory factory(StreamReadConstraints limits) {
+        return JsonFactory.builder().streamReadConstraints(limits).build();
+    }
+
+    /// An empty object to fill. Its `toString` is JSON.
+    public static ObjectNode newObject() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    /// @return a missing node for `null`
+    /// @throws JsonException if the text isn't exactly one value
+    public static JsonNode parse(String text) throws JsonException {
+        try (JsonParser parser = TREES.createParser(text)) {
+            if (parser.nextToken() == null) {
+                throw JsonException.at(text, 0, "there is nothing but white space");
+            }
+            JsonNode value = TREES.readTree(parser);
+            requireEnd(parser, text);
+            return value.isNull() ? MissingNode.getInstance() : value;
+        } catch (IOException e) {
+            throw JsonException.of(e);
+        }
+    }
+
+    /// @throws JsonException if the text is neither an object nor `null`
+    public static JsonNode parseObject(String text) throws JsonException {
+        JsonNode value = parse(text);
+        if (!value.isObject() && !value.isMissingNode()) {
+            throw JsonException.at(
+                    text, text.length() - text.stripLeading().length(), "expected { to open a JSON object");
+        }
+        return value;
+    }
+
+    /// The text's object; a missing node for any other text.
+    public static JsonNode objectOrMissing(String text) {
+        try {
+            return parseObject(text);
+        } catch (JsonException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /// Reads a list with one tree for each element, since the tree of a long list wouldn't fit into the heap.
+    public static <T> List<T> list(String text, Mapper<T> mapper) throws JsonException {
+        try (JsonParser parser = LISTS.createParser(text)) {
+            if (parser.nextToken() != JsonToken.START_ARRAY) {
+                throw new JsonException("expected [ to open a list");
+            }
+            List<T> all = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                if (all.size() == MAX_ELEMENTS) {
+                    throw new JsonException("more than " + MAX_ELEMENTS + " elements");
+                }
+                int start = (int) parser.currentTokenLocation().getCharOffset();
+                parser.skipChildren();
+                parser.finishToken();
+                int end = (int) parser.currentLocation().getCharOffset();
+                all.add(mapper.map(parse(text.substring(start, end))));
+            }
+            requireEnd(parser, text);
+            return all;
+        } catch (IOException e) {
+            throw JsonException.of(e);
+        }
+    }
+
+    public static <T> List<T> list(JsonNode object, String name, Mapper<T> mapper) throws JsonException {
+        List<T> all = new ArrayList<>();
+        for (JsonNode element : member(object, name, JsonNode::isArray, "list")) {
+            all.add(mapper.map(element));
+        }
+        return all;
+    }
+
+    private static void requireEnd(JsonParser parser, String text) throws IOException, JsonException {
+        if (parser.nextToken() != null) {
+            int offset = (int) parser.currentTokenLocation().getCharOffset();
+            throw JsonException.at(text, offset, "something follows the object's closing }");
+        }
+    }
+
+    public static String text(JsonNode value) throws JsonException {
+        if (!value.isTextual()) {
+            throw new JsonException("a text is expected");
+        }
+        return value.asText();
+    }
+
+    public static String text(JsonNode object, String name) throws JsonException {
+        return member(object, name, JsonNode::isTextual, "text").asText();
+    }
+
+    public static boolean flag(JsonNode object, String name) throws JsonException {
+        return member(object, name, JsonNode::isBoolean, "flag").asBoolean();
+    }
+
+    /// A whole number, or a string that holds one.
+    public static long number(JsonNode object, String name) throws JsonException {
+        try {
+            return Long.parseLong(object.path(name).asText());
+        } catch (NumberFormatException e) {
+            throw new JsonException("it has no number " + name);
+        }
+    }
+
+    private static JsonNode member(JsonNode object, String name, Predicate<JsonNode> type, String typeName)
+            throws JsonException {
+        JsonNode member = object.path(name);
+        if (!type.test(member)) {
+            throw new JsonException("it has no " + typeName + " " + name);
+        }
+        return member;
+    }
+}
