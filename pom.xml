@@ -40,6 +40,7 @@
         <aws-sdk.version>2.57.8</aws-sdk.version>
         <jackson.version>2.22.4</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
+        <picocli.version>4.7.7</picocli.version>
         <jspecify.version>1.0.1</jspecify.version>
 
         <!-- Tests -->
@@ -145,6 +146,12 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
+        </dependency>
+        <!-- Options and help of the subcommands. -->
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+            <version>${picocli.version}</version>
         </dependency>
         <!-- The log. -->
         <dependency>

@@ -19,18 +19,26 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
-import consul.launcher.ec2.AutoScalingClient;
-import consul.launcher.ec2.AwsFailure;
-import consul.launcher.ec2.AwsFailure.AwsException;
-import consul.launcher.ec2.DescribeInstancesResult;
-import consul.launcher.ec2.Ec2Client;
-import consul.launcher.ec2.Ec2Instance.State;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.launch.AgentWatchFactory;
+import consul.launcher.launch.ConsulSearch;
+import consul.launcher.launch.DataDirectory;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LaunchPlan;
+import consul.launcher.launch.LaunchPlanner;
+import consul.launcher.launch.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
-import consul.launcher.metadata.IdentitySource;
-import consul.launcher.recovery.ConsulAgents;
-import consul.launcher.recovery.CoverageCheck;
-import consul.launcher.recovery.RecoveryFiles;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.operator.aws.AutoScalingClient;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.recovery.ConsulAgents;
+import consul.launcher.operator.recovery.CoverageCheck;
+import consul.launcher.operator.recovery.RecoveryFiles;
 import consul.launcher.watch.Feature;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,7 +84,7 @@ final class DoctorCommand implements Subcommand {
             skipped("arguments", "none given, and no agent runs here: for a server use doctor agent -server");
         }
         Identity identity = metadata();
-        LaunchPlanner planner = new LaunchPlanner(context, (_, _) -> new IdentitySource.Found(identity));
+        LaunchPlanner planner = new LaunchPlanner(context, (_, _) -> new IdentityLookup.Found(identity));
         Optional<LaunchPlan> plan = plan(planner, arguments);
         settings = planner.clusterSettings();
         AgentRole role = planner.role().orElse(AgentRole.CLIENT);
@@ -141,7 +149,7 @@ final class DoctorCommand implements Subcommand {
                 IdentityField.NODE_META,
                 IdentityField.NETWORK_MODE);
         return switch (context.metadata().find(settings.metadata(), wanted)) {
-            case IdentitySource.Found(Identity identity) -> {
+            case IdentityLookup.Found(Identity identity) -> {
                 ok(
                         "metadata",
                         Stream.of(identity.nodeName(), identity.address(), identity.region())
@@ -150,7 +158,7 @@ final class DoctorCommand implements Subcommand {
                                 .collect(Collectors.joining(", ")));
                 yield identity;
             }
-            case IdentitySource.NotFound none -> {
+            case IdentityLookup.NotFound none -> {
                 problem("metadata", String.join("; ", none.attempts()), String.join("; or ", none.remedies()));
                 yield Identity.unknown();
             }

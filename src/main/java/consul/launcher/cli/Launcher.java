@@ -2,6 +2,10 @@ package consul.launcher.cli;
 
 import consul.launcher.config.Log;
 import consul.launcher.config.ResourceLimits;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.launch.Product;
+import consul.launcher.launch.RunCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,13 +58,9 @@ final class Launcher {
         }
     }
 
-    static boolean isCommand(String word) {
-        return HELP.contains("\n  " + word + " ");
-    }
-
     private Subcommand subcommand(String name) {
         return switch (name) {
-            case "run" -> new RunCommand(context);
+            case "run" -> new RunCommand(context)::run;
             case "decide" -> new RunCommand(context)::handOver;
             case "await-data" -> new RunCommand(context)::awaitData;
             case "train" -> new RunCommand(context)::train;
@@ -71,15 +71,10 @@ final class Launcher {
             case "recovery" -> new RecoveryCommand(context);
             case "snapshot" -> new SnapshotCommand(context);
             case "version", "--version" ->
-                _ -> context.print("consul-launcher " + version() + "\n" + consulVersion() + "\n");
+                _ -> context.print("consul-launcher " + Product.version() + "\n" + consulVersion() + "\n");
             case "help", "--help", "-h" -> _ -> context.print(HELP);
             default -> _ -> unknown("unknown command '" + name + "'");
         };
-    }
-
-    /// The launcher's own version. Given by the starter script, so that no manifest must be read.
-    static String version() {
-        return System.getProperty("consul.launcher.version", "development");
     }
 
     private String consulVersion() {

@@ -2,9 +2,9 @@ package consul.launcher.cli;
 
 import consul.launcher.config.HookSettings;
 import consul.launcher.config.Problem;
-import consul.launcher.ec2.AutoScalingClient;
-import consul.launcher.ec2.AutoScalingClient.Operation;
-import consul.launcher.ec2.AwsFailure.AwsException;
+import consul.launcher.operator.aws.AutoScalingClient;
+import consul.launcher.operator.aws.AutoScalingClient.Operation;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

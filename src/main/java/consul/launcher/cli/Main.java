@@ -2,6 +2,8 @@ package consul.launcher.cli;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.ResourceLimits;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
-import consul.launcher.snapshot.TransferProgress;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.snapshot.TransferProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 

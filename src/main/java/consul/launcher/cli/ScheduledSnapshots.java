@@ -4,15 +4,17 @@ import consul.launcher.config.Log;
 import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
-import consul.launcher.ec2.DescribeInstancesResult;
-import consul.launcher.ec2.Ec2Client;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.launch.SnapshotProcess;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
-import consul.launcher.metadata.IdentitySource;
-import consul.launcher.recovery.RecoveryFiles;
-import consul.launcher.snapshot.SnapshotRound;
-import consul.launcher.snapshot.SnapshotRound.Report;
-import consul.launcher.snapshot.SnapshotStore;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.recovery.RecoveryFiles;
+import consul.launcher.operator.snapshot.SnapshotRound;
+import consul.launcher.operator.snapshot.SnapshotRound.Report;
+import consul.launcher.operator.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -89,7 +91,7 @@ final class ScheduledSnapshots implements SnapshotRound.Surroundings {
         Identity known = identity;
         if (known == null) {
             var wanted = EnumSet.of(IdentityField.NODE_NAME, IdentityField.REGION, IdentityField.NODE_META);
-            known = context.metadata().find(settings.metadata(), wanted) instanceof IdentitySource.Found(Identity found)
+            known = context.metadata().find(settings.metadata(), wanted) instanceof IdentityLookup.Found(Identity found)
                     ? found
                     : Identity.unknown();
             identity = known;

@@ -1,9 +1,10 @@
 package consul.launcher.cli;
 
 import consul.launcher.config.Settings;
-import consul.launcher.snapshot.SnapshotException;
-import consul.launcher.snapshot.SnapshotStore;
-import consul.launcher.snapshot.StoredSnapshot;
+import consul.launcher.launch.SnapshotProcess;
+import consul.launcher.operator.snapshot.SnapshotException;
+import consul.launcher.operator.snapshot.SnapshotStore;
+import consul.launcher.operator.snapshot.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

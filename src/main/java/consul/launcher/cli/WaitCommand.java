@@ -2,6 +2,8 @@ package consul.launcher.cli;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Durations;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
 import consul.launcher.process.ExecCommand;
 import java.time.Duration;
 import java.util.List;

@@ -6,7 +6,7 @@ import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Sleeper;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
-import consul.launcher.ec2.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.consul.AutopilotServer;
-import consul.launcher.ec2.AutoScalingClient.Operation;
+import consul.launcher.operator.aws.AutoScalingClient.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import consul.launcher.config.Durations;
 import consul.launcher.config.Log;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
-import consul.launcher.ec2.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

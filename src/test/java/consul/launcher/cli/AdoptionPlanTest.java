@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
-import consul.launcher.metadata.IdentitySource;
+import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class AdoptionPlanTest {
     void setUp() {
         Identity instance = CommandLine.instance(INSTANCE, "eu-west-1", NetworkMode.HOST)
                 .withNodeMeta("instance-id", new Sourced<>(INSTANCE, Origin.metadata("EC2 instance-id")));
-        launcher.identity = (_, wanted) -> new IdentitySource.Found(wanted.isEmpty() ? Identity.unknown() : instance);
+        launcher.identity = (_, wanted) -> new IdentityLookup.Found(wanted.isEmpty() ? Identity.unknown() : instance);
         launcher.variables.put("CONSUL_DATA_DIR", home.resolve("data").toString());
         launcher.variables.put("CONSUL_CONFIG_DIR", home.resolve("config").toString());
         launcher.variables.put("CONSUL_DISABLE_PERM_MGMT", "1");

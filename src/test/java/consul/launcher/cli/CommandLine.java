@@ -5,8 +5,9 @@ import consul.launcher.config.Origin;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.container.CommandRunner;
+import consul.launcher.launch.LauncherContext;
 import consul.launcher.metadata.Identity;
-import consul.launcher.metadata.IdentitySource;
+import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.RecordedLog;
@@ -28,7 +29,7 @@ final class CommandLine {
     final RecordedLog err = new RecordedLog();
     InstantSource clock = InstantSource.system();
     CommandRunner.Result help = new CommandRunner.Result(0, "");
-    IdentitySource identity = (_, _) -> new IdentitySource.NotFound(List.of(), List.of());
+    IdentityLookup identity = (_, _) -> new IdentityLookup.NotFound(List.of(), List.of());
 
     /// @param home with `proc` and `etc`
     /// @param typed on stdin

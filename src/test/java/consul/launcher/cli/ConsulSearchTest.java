@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Settings;
 import consul.launcher.container.CommandRunner;
+import consul.launcher.launch.ConsulSearch;
 import consul.launcher.metadata.NetworkMode;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.MetadataSettings;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.launch.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
+import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.IdentityResolver;
-import consul.launcher.metadata.IdentitySource;
 import consul.launcher.metadata.NetworkMode;
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Ec2Mock;
@@ -62,7 +64,7 @@ final class DoctorTest {
 
     @BeforeEach
     void sound() throws IOException {
-        line.identity = (_, _) -> new IdentitySource.Found(known());
+        line.identity = (_, _) -> new IdentityLookup.Found(known());
         answer("\"10.0.0.1:8300\"");
         for (String directory : List.of("data", "config", "proc/self", "etc")) {
             Files.createDirectories(home.resolve(directory));
@@ -196,7 +198,7 @@ final class DoctorTest {
 
     @Test
     void tellsWhatALaunchWarnsOf() {
-        line.identity = (_, _) -> new IdentitySource.Found(known("eu-central-1", NetworkMode.AWSVPC));
+        line.identity = (_, _) -> new IdentityLookup.Found(known("eu-central-1", NetworkMode.AWSVPC));
         variables.put("CONSUL_SERVER", "true");
         variables.put("BOOTSTRAP_EXPECT", "3");
         assertEquals(0, doctor(), this::said);
@@ -210,7 +212,7 @@ final class DoctorTest {
         Set<IdentityField> asked = EnumSet.noneOf(IdentityField.class);
         line.identity = (_, wanted) -> {
             asked.addAll(wanted);
-            return new IdentitySource.Found(known());
+            return new IdentityLookup.Found(known());
         };
         assertEquals(0, doctor(), this::said);
         assertTrue(asked.contains(IdentityField.NETWORK_MODE), asked::toString);
@@ -248,13 +250,13 @@ final class DoctorTest {
     @Test
     void tellsThatTheRegionIsNone() {
         variables.remove("AWS_ENDPOINT_URL_EC2");
-        line.identity = (_, _) -> new IdentitySource.Found(known("no region", NetworkMode.UNKNOWN));
+        line.identity = (_, _) -> new IdentityLookup.Found(known("no region", NetworkMode.UNKNOWN));
         assertProblem("EC2 API", "no region", "→ correct AWS_REGION");
     }
 
     @Test
     void tellsThatTheRegionIsUnknown() {
-        line.identity = (_, _) -> new IdentitySource.Found(Identity.unknown());
+        line.identity = (_, _) -> new IdentityLookup.Found(Identity.unknown());
         assertProblem("EC2 API", "the region isn't known", "AWS_REGION");
     }
 

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.container.CommandRunner;
+import consul.launcher.launch.LaunchPlanner;
+import consul.launcher.launch.LauncherContext;
 import consul.launcher.metadata.Identity;
-import consul.launcher.metadata.IdentitySource;
+import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
@@ -180,8 +182,8 @@ final class FuzzTest {
                 : CommandLine.instance("i-0123456789abcdef0", "eu-central-1", NetworkMode.BRIDGE);
         boolean found = random.nextInt(20) != 0;
         line.identity = (_, wanted) -> found || wanted.isEmpty()
-                ? new IdentitySource.Found(identity)
-                : new IdentitySource.NotFound(List.of("tried it"), List.of("do this"));
+                ? new IdentityLookup.Found(identity)
+                : new IdentityLookup.NotFound(List.of("tried it"), List.of("do this"));
         return line;
     }
 

@@ -6,6 +6,7 @@ import consul.launcher.command.AgentRole;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Settings;
+import consul.launcher.launch.WatchNotes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

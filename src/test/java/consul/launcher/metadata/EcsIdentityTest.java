@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
-import consul.launcher.metadata.IdentitySource.NotFound;
-import consul.launcher.metadata.IdentitySource.Result;
+import consul.launcher.metadata.IdentityLookup.NotFound;
+import consul.launcher.metadata.IdentityLookup.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

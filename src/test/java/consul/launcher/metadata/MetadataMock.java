@@ -126,13 +126,13 @@ final class MetadataMock implements AutoCloseable {
         });
     }
 
-    static Identity found(IdentitySource.Result result) {
-        return assertInstanceOf(IdentitySource.Found.class, result, result::toString)
+    static Identity found(IdentityLookup.Result result) {
+        return assertInstanceOf(IdentityLookup.Found.class, result, result::toString)
                 .identity();
     }
 
-    static IdentitySource.NotFound notFound(IdentitySource.Result result) {
-        return assertInstanceOf(IdentitySource.NotFound.class, result, result::toString);
+    static IdentityLookup.NotFound notFound(IdentityLookup.Result result) {
+        return assertInstanceOf(IdentityLookup.NotFound.class, result, result::toString);
     }
 
     /// A URL on 127.0.0.1 that refuses connections: its port is taken, but nobody listens.

@@ -3,8 +3,8 @@ package consul.launcher.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.consul.RaftServer;
-import consul.launcher.ec2.AwsFailure.AwsException;
-import consul.launcher.ec2.AwsFailure.Kind;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.aws.AwsFailure.Kind;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
-import consul.launcher.ec2.DescribeInstancesResult;
-import consul.launcher.ec2.Ec2Instance;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.StateClient;
-import consul.launcher.snapshot.SnapshotRound.Report;
+import consul.launcher.operator.snapshot.SnapshotRound.Report;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.io.InputStream;

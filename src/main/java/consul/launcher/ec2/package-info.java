@@ -1,5 +1,0 @@
-/// Clients of the EC2 and Auto Scaling APIs: signed queries, their results, and what errors mean.
-@NullMarked
-package consul.launcher.ec2;
-
-import org.jspecify.annotations.NullMarked;

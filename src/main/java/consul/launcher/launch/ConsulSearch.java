@@ -1,0 +1,135 @@
+package consul.launcher.launch;
+
+import consul.launcher.command.Diagnostics;
+import consul.launcher.command.Discovery;
+import consul.launcher.config.ContainerSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.config.Sourced;
+import consul.launcher.container.CommandRunner;
+import consul.launcher.metadata.Identity;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2Instance;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Checks whether Consul's own search by tag can work here, and searches in its place where it can't.
+///
+/// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
+/// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set.
+///
+/// @param reachable whether a connection to an endpoint can be opened
+public record ConsulSearch(Settings settings, Identity identity, CommandRunner runner, Predicate<URI> reachable) {
+
+    private static final Pattern VERSION = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})");
+    private static final int CONNECT_MILLIS = 2000;
+    private static final int HTTPS_PORT = 443;
+
+    /// One living agent is enough, and a whole fleet may carry the tag.
+    private static final int MAX_ADDRESSES = 16;
+
+    public ConsulSearch(Settings settings, Identity identity, CommandRunner runner) {
+        this(settings, identity, runner, ConsulSearch::connects);
+    }
+
+    /// The addresses that Consul is to join beside its own search. None where that works, or where the launcher will
+    /// join the running agent by its API, which doesn't delay the start.
+    public List<String> serversToPass(Discovery discovery, Diagnostics diagnostics) {
+        boolean supervises = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
+        boolean joinsByApi = supervises && !discovery.hasOwnPace() && !discovery.guardsApi();
+        if (!discovery.searchesByTag() || joinsByApi) {
+            return List.of();
+        }
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isEmpty()) {
+            return List.of();
+        }
+        List<String> addresses = search(diagnostics);
+        if (addresses.isEmpty()) {
+            diagnostics.warn(obstacle.get() + ", and the launcher found no server either: see consul-launcher doctor");
+        } else {
+            diagnostics.note(obstacle.get() + ", so the launcher passes the addresses that it found");
+        }
+        return addresses;
+    }
+
+    private List<String> search(Diagnostics diagnostics) {
+        if (!settings.problems(Settings.Part.EC2_API).isEmpty()) {
+            return List.of();
+        }
+        Ec2Client ec2 = new Ec2Client(settings, () -> identity, problem -> diagnostics.warn(problem.line()));
+        return switch (ec2.tagged(Ec2Client.TIMEOUT)) {
+            case AwsFailure failure -> {
+                diagnostics.warn(failure.message());
+                yield List.of();
+            }
+            case DescribeInstancesResult.Instances found ->
+                found.all().stream()
+                        .filter(it ->
+                                it.state() == Ec2Instance.State.RUNNING || it.state() == Ec2Instance.State.PENDING)
+                        .flatMap(it -> it.address().stream())
+                        .limit(MAX_ADDRESSES)
+                        .toList();
+        };
+    }
+
+    /// Why Consul's search fails or may fail; empty if nothing is in its way.
+    public Optional<String> obstacle() {
+        if (!asksDualStack()) {
+            return Optional.empty();
+        }
+        Optional<Sourced<URI>> custom = settings.ec2Api().endpoint();
+        if (custom.isPresent()) {
+            return Optional.of("this Consul can't search by tag while "
+                    + custom.get().origin().detail() + " is set");
+        }
+        Optional<Sourced<String>> region = settings.agent().region().or(identity::region);
+        if (region.isEmpty()) {
+            return Optional.empty();
+        }
+        URI endpoint = dualStackEndpoint(region.get().value());
+        String searches = "this Consul searches by tag at " + endpoint.getHost();
+        if (settings.ec2Api().proxies().of(endpoint).isPresent()) {
+            return Optional.of(searches + ", which the proxy may not allow");
+        }
+        return reachable.test(endpoint) ? Optional.empty() : Optional.of(searches + ", which can't be reached");
+    }
+
+    private static URI dualStackEndpoint(String region) {
+        String domain = region.startsWith("cn-") ? "api.amazonwebservices.com.cn" : "api.aws";
+        return URI.create("https://ec2." + region + "." + domain);
+    }
+
+    private boolean asksDualStack() {
+        try {
+            Matcher version =
+                    VERSION.matcher(runner.run(List.of("consul", "version")).output());
+            if (!version.find()) {
+                return false;
+            }
+            int major = Integer.parseInt(version.group(1));
+            int minor = Integer.parseInt(version.group(2));
+            return major > 1 || (major == 1 && minor >= 22);
+        } catch (IOException e) {
+            // The start reports a Consul that can't be run.
+            return false;
+        }
+    }
+
+    private static boolean connects(URI endpoint) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(endpoint.getHost(), HTTPS_PORT), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

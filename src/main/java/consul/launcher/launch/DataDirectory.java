@@ -1,0 +1,214 @@
+package consul.launcher.launch;
+
+import consul.launcher.command.ExplicitSettings;
+import consul.launcher.config.FileErrors;
+import consul.launcher.config.InstanceId;
+import consul.launcher.config.Log;
+import consul.launcher.config.Problem;
+import consul.launcher.config.Sourced;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.container.DataDirectoryLock;
+import consul.launcher.container.RaftStoreLock;
+import consul.launcher.metadata.Identity;
+import consul.launcher.operator.recovery.RecoveryFiles;
+import consul.launcher.process.RunningAgents;
+import consul.launcher.watch.ReadyFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The data directory of the agent to start. Locks it against other launchers until this one ends, and completes or
+/// undoes what an earlier launcher left unfinished.
+public final class DataDirectory implements AutoCloseable {
+
+    private static final int MAX_OWNER = 64;
+
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private final Log log;
+    private final Path configured;
+    private final Path data;
+    private final List<DataDirectoryLock> locks = new ArrayList<>();
+
+    /// True once this launcher has the lock, or knows that the directory can't be locked.
+    private boolean lockSettled;
+
+    private boolean keepsReadiness;
+
+    DataDirectory(LaunchPlan plan, LauncherContext context) {
+        this.plan = plan;
+        this.context = context;
+        this.log = context.log();
+        this.configured = context.settings().container().dataDirectory().value();
+        this.data = plan.keepsData()
+                ? ExplicitSettings.dataDirectory(plan.agentArguments()).orElse(configured)
+                : configured;
+    }
+
+    /// Tries to get the directory for this launcher alone. Writes nothing but the lock, and may be repeated.
+    ///
+    /// @return a sentence that says who else uses it; empty if nobody does, or if the command keeps no data
+    Optional<String> claim() {
+        if (!plan.keepsData()) {
+            return Optional.empty();
+        }
+        if (!lockSettled) {
+            Optional<String> launcher = lock(data, true);
+            if (launcher.isPresent()) {
+                return launcher.map(this::inUseBy);
+            }
+            lockSettled = true;
+        }
+        Optional<String> agent = runningAgent();
+        if (agent.isPresent()) {
+            return agent.map(this::inUseBy);
+        }
+        return RaftStoreLock.lockedFile(data, context.runner())
+                .map(file -> inUseBy("a server in another container (it has locked " + file + ")"));
+    }
+
+    private String inUseBy(String holder) {
+        return "the data directory " + data + " is in use by " + holder;
+    }
+
+    /// Prepares the directory for this agent, after a successful [#claim].
+    void takeOver() {
+        keepsReadiness = isSame(data, configured)
+                || (Files.isDirectory(configured) && lock(configured, false).isEmpty());
+        if (keepsReadiness) {
+            forgetReadiness(configured);
+        }
+        foreignOwner(data, plan.identity()).ifPresent(problem -> log.warn(problem.line()));
+        settleRecovery();
+        markNewServer();
+    }
+
+    /// Whether this launcher writes what health checks look at. They look into the configured directory, wherever
+    /// Consul has its data.
+    boolean keepsReadiness() {
+        return keepsReadiness;
+    }
+
+    @Override
+    public void close() {
+        locks.forEach(DataDirectoryLock::close);
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /// @param needed whether it matters that it can't be locked
+    /// @return the other launcher that holds it
+    private Optional<String> lock(Path directory, boolean needed) {
+        DataDirectoryLock.Attempt attempt =
+                DataDirectoryLock.take(directory, context.clock().instant());
+        if (attempt instanceof DataDirectoryLock.Held(String by)) {
+            return Optional.of("another launcher" + (by.isEmpty() ? "" : " (" + by + ")"));
+        }
+        if (attempt instanceof DataDirectoryLock.Taken(DataDirectoryLock lock)) {
+            locks.add(lock);
+        }
+        if (attempt instanceof DataDirectoryLock.Impossible(IOException why)
+                && needed
+                && Files.isDirectory(directory)) {
+            log.warn("the data directory " + directory + " can't be locked (" + FileErrors.describe(why) + " for "
+                    + DataDirectoryLock.NAME + "): going on without; make sure that no other agent uses it, and that"
+                    + " the launcher may write there, which as root needs the capability DAC_OVERRIDE");
+        }
+        return Optional.empty();
+    }
+
+    /// An agent without a lock: started in exec mode or without a launcher, or left by one that was killed. Looked
+    /// for only where there is a node id, which an agent writes first.
+    private Optional<String> runningAgent() {
+        if (Files.notExists(data.resolve("node-id"))) {
+            return Optional.empty();
+        }
+        return RunningAgents.all(context.proc()).stream()
+                .filter(agent -> AgentLocator.uses(agent, data))
+                .map(agent ->
+                        "an agent that runs here (process " + agent.process().getFileName() + ")")
+                .findFirst();
+    }
+
+    /// No health check may take the readiness that a killed launcher left for this one's.
+    private void forgetReadiness(Path directory) {
+        try {
+            new ReadyFile(directory, "", context.clock()).set(false);
+        } catch (IOException e) {
+            log.warn("can't remove what health checks look at, " + directory.resolve(ReadyFile.NAME) + ": " + e);
+        }
+    }
+
+    /// A quorum recovery that a kill cut off is settled before Consul looks at its files.
+    private void settleRecovery() {
+        // What can't be seen isn't absent, but a launcher that may not look into the directory never wrote there.
+        if (!Files.isExecutable(data)) {
+            return;
+        }
+        if (Files.notExists(data.resolve("launcher/journal")) && Files.notExists(data.resolve("launcher/peers.json"))) {
+            return;
+        }
+        try {
+            new RecoveryFiles(data).settleInterrupted(log);
+        } catch (IOException e) {
+            throw new LaunchException(
+                    LaunchException.FAILED,
+                    "a quorum recovery was cut off and can't be settled: "
+                            + (e instanceof FileSystemException ? e.toString() : e.getMessage())
+                            + ": see docs/recovery.md before Consul is started with " + data);
+        }
+    }
+
+    /// Keeps what the plan found, so that a restart of the server in its first minutes doesn't forget it.
+    private void markNewServer() {
+        Sourced<String> since = plan.identity().nodeMeta().get(AgentSelf.EMPTY_SINCE);
+        if (since != null) {
+            try {
+                NewServer.mark(data, Instant.parse(since.value()));
+            } catch (IOException e) {
+                log.warn("that this server is new can't be kept, and is forgotten when it is restarted: "
+                        + e.getMessage());
+            }
+        }
+    }
+
+    /// The problem of data that another instance wrote, by the file `launcher/owner`; empty if this one did, or that
+    /// isn't known.
+    public static Optional<Problem> foreignOwner(Path data, Identity identity) {
+        String self = identity.instanceId().orElse("");
+        return (self.isEmpty() ? Optional.<String>empty() : readOwner(data.resolve("launcher/owner")))
+                .filter(owner -> !owner.equals(self))
+                .map(owner -> new Problem(
+                        "the data in " + data + " is that of " + owner + ", and this is " + self
+                                + ": if it came with a machine image or a snapshot, two agents have the same node id",
+                        "stop this agent, empty " + data + " here and in the image, and start it again; if the data was"
+                                + " moved on purpose, write " + self + " into " + data.resolve("launcher/owner")));
+    }
+
+    /// Consul's user may write there: what is a link or no instance id is neither followed nor shown.
+    private static Optional<String> readOwner(Path file) {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+            return Optional.of(new String(in.readNBytes(MAX_OWNER), StandardCharsets.UTF_8).strip())
+                    .filter(InstanceId::isOne);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package consul.launcher.launch;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.command.Discovery;
+import consul.launcher.command.Flag;
+import consul.launcher.command.SecretMasker;
+import consul.launcher.config.ContainerSettings;
+import consul.launcher.container.Privileges;
+import consul.launcher.container.SetupStep;
+import consul.launcher.metadata.Identity;
+import consul.launcher.process.ExecCommand;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Everything that a launch will do, decided but not done.
+///
+/// @param role the agent's; empty if it only prints its help
+/// @param program the words before the flags: `consul agent`, or the whole command where the launcher adds none
+/// @param flags the agent's; empty where the launcher adds none
+/// @param steps what is changed first
+/// @param execution what is run in the end
+/// @param identity of this instance, as far as it was asked for
+/// @param discovery how the agent finds its cluster
+public record LaunchPlan(
+        boolean startsAgent,
+        Optional<AgentRole> role,
+        ContainerSettings.Mode mode,
+        List<String> program,
+        List<Flag> flags,
+        Privileges privileges,
+        List<SetupStep> steps,
+        ExecCommand execution,
+        Identity identity,
+        Discovery discovery,
+        List<String> notes,
+        List<String> warnings) {
+
+    /// Whether it is an agent whose data outlives it.
+    boolean keepsData() {
+        return role.isPresent() && role.get() != AgentRole.DEV;
+    }
+
+    /// What follows `agent` on the command line of an agent.
+    public List<String> agentArguments() {
+        List<String> words = execution.words();
+        return words.subList(words.indexOf("agent") + 1, words.size());
+    }
+
+    /// The program as people may see it: secrets masked, words with spaces in quotes.
+    public String shownProgram() {
+        return shown(SecretMasker.words(program));
+    }
+
+    public static String shown(List<String> words) {
+        return words.stream()
+                .map(word -> word.isEmpty() || word.chars().anyMatch(c -> c <= ' ' || c == '"' || c == '\'')
+                        ? "'" + word + "'"
+                        : word)
+                .collect(Collectors.joining(" "));
+    }
+}

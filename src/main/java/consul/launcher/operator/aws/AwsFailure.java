@@ -1,0 +1,52 @@
+package consul.launcher.operator.aws;
+
+/// Why an AWS API did not do what it was asked for. No failure means that an instance is dead.
+///
+/// @param detail what tells two failures of a kind apart: the denied action, the endpoint, AWS's error code. The same
+///     for the same failure of another request, so that a log can leave out repetitions
+/// @param message one line for people: what was asked, what came back, what to do
+public record AwsFailure(Kind kind, String detail, String message) implements DescribeInstancesResult {
+
+    /// Each has a remedy of its own.
+    public enum Kind {
+        /// There are no credentials, or their policy doesn't allow the action.
+        DENIED,
+        /// The account calls the API too often; also after the last retry.
+        THROTTLED,
+        /// No answer of the API: no connection, a timeout or a server error; also after the last retry.
+        UNREACHABLE,
+        /// The API doesn't accept the credentials: another partition or region, expired keys, a wrong clock.
+        WRONG_REGION,
+        /// The API doesn't know an id: forgotten, just launched, or of another account or region.
+        NOT_FOUND,
+        /// Any other error, an answer that is not the API's, or only a part of one.
+        INCOMPLETE
+    }
+
+    /// Of a request that wasn't made, or not to its end.
+    public static AwsFailure incomplete(String what) {
+        return new AwsFailure(Kind.INCOMPLETE, what, what);
+    }
+
+    /// Whether the same request can succeed soon.
+    boolean isTransient() {
+        return kind == Kind.THROTTLED || kind == Kind.UNREACHABLE;
+    }
+
+    /// The failure of a request, where there is no other result to tell it from.
+    public static final class AwsException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        public final transient AwsFailure failure;
+
+        public AwsException(Kind kind, String detail, String message) {
+            this(new AwsFailure(kind, detail, message));
+        }
+
+        AwsException(AwsFailure failure) {
+            super(failure.message);
+            this.failure = failure;
+        }
+    }
+}

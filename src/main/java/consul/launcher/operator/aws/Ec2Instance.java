@@ -1,0 +1,51 @@
+package consul.launcher.operator.aws;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/// An instance as DescribeInstances shows it.
+/// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html>
+///
+/// @param id `i-…`
+/// @param address the primary private IPv4 address, else the first IPv6 address; a terminated instance has none
+/// @param group the name of its autoscaling group
+public record Ec2Instance(String id, State state, Optional<String> address, Optional<String> group) {
+
+    /// An instance that is in no autoscaling group.
+    public Ec2Instance(String id, State state, Optional<String> address) {
+        this(id, state, address, Optional.empty());
+    }
+
+    /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_InstanceState.html>
+    public enum State {
+        PENDING("pending"),
+        RUNNING("running"),
+        SHUTTING_DOWN("shutting-down"),
+        /// The only state that an instance never leaves.
+        TERMINATED("terminated"),
+        STOPPING("stopping"),
+        STOPPED("stopped"),
+        /// A state that this launcher doesn't know; the instance may be alive.
+        UNKNOWN("unknown");
+
+        private final String text;
+
+        State(String text) {
+            this.text = text;
+        }
+
+        /// The state with exactly this name in the API.
+        static State of(String text) {
+            return Arrays.stream(values())
+                    .filter(state -> state.text.equals(text))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+
+        /// The API's name, `shutting-down` for example.
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package consul.launcher.operator.aws;
+
+import java.time.Duration;
+import java.util.Collection;
+
+/// The part of the EC2 API that finds servers. Calls block.
+public interface Ec2InstanceLookup {
+
+    /// Every instance with the servers' tag, exactly with its value, in any state.
+    DescribeInstancesResult tagged(Duration within);
+
+    /// The instances with these ids, in any state. Those that EC2 doesn't know are left out.
+    DescribeInstancesResult byIds(Collection<String> ids, Duration within);
+}

@@ -1,0 +1,56 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Log;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Logs each server that would block a quorum recovery once, and logs when none is left.
+final class CoverageLog {
+
+    /// Gossip shows a server as alive for up to half a minute after its end, so a short silence is no fault.
+    private static final int SILENT_ROUNDS = 3;
+
+    private final Log log;
+
+    /// For how many rounds in a row each server has been silent.
+    private final Map<String, Integer> silences = new HashMap<>();
+
+    private final Set<String> loggedUnidentified = new HashSet<>();
+    private final Set<String> loggedSilent = new HashSet<>();
+
+    CoverageLog(Log log) {
+        this.log = log;
+    }
+
+    void update(CoverageGaps gaps) {
+        silences.keySet().retainAll(gaps.silent());
+        if (gaps.equals(CoverageGaps.NONE)) {
+            logMended();
+            return;
+        }
+        Set<String> silent = new HashSet<>();
+        for (String name : gaps.silent()) {
+            int rounds = silences.merge(name, 1, Integer::sum);
+            if (rounds >= SILENT_ROUNDS) {
+                silent.add(name);
+            }
+        }
+        silent.removeAll(loggedSilent);
+        Set<String> unidentified = new HashSet<>(gaps.unidentified());
+        unidentified.removeAll(loggedUnidentified);
+
+        new CoverageGaps(unidentified, silent).problems().forEach(problem -> log.warn(problem.line()));
+        loggedSilent.addAll(silent);
+        loggedUnidentified.addAll(unidentified);
+    }
+
+    private void logMended() {
+        if (!loggedUnidentified.isEmpty() || !loggedSilent.isEmpty()) {
+            log.info("quorum recovery now covers every server");
+        }
+        loggedUnidentified.clear();
+        loggedSilent.clear();
+    }
+}

@@ -1,0 +1,51 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// What the living servers say of themselves while the cluster has a leader.
+///
+/// @param members the servers in gossip
+/// @param answers the own agent's among them
+/// @param denied whether a server refused the token, which it logs as an error
+record ServerSurvey(AgentReport self, List<Member> members, List<AgentReport> answers, boolean denied) {
+
+    /// The regular poll waits for so long at most.
+    private static final Duration LIMIT = Duration.ofSeconds(3);
+
+    static ServerSurvey take(Agents agents, AgentReport self, List<Member> members) {
+        List<String> addresses = members.stream()
+                .filter(member -> member.isLiveServer() && !self.isFrom(member))
+                .map(Member::address)
+                .toList();
+        List<AgentReport> answers = new ArrayList<>(List.of(self));
+        boolean denied = false;
+        for (ApiAnswer<AgentReport> answer : agents.ask(addresses, LIMIT).values()) {
+            answer.toOptional().ifPresent(answers::add);
+            denied |= answer instanceof ApiAnswer.Denied;
+        }
+        return new ServerSurvey(self, members, answers, denied);
+    }
+
+    /// @param ledger with this survey taken in
+    CoverageGaps gaps(RecoveryLedger ledger) {
+        Set<String> unidentified = new HashSet<>();
+        Set<String> silent = new HashSet<>();
+        for (Member member : members) {
+            String raftId = member.id().orElse("");
+            boolean answered = answers.stream().anyMatch(answer -> answer.isFrom(member));
+            if (member.isLiveServer() && !answered) {
+                silent.add(member.name());
+            }
+            if ((answered || self.knows(raftId)) && !ledger.knowsInstance(raftId)) {
+                unidentified.add(member.name());
+            }
+        }
+        return new CoverageGaps(unidentified, silent);
+    }
+}

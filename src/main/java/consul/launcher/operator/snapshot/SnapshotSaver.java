@@ -1,0 +1,95 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.config.FileErrors;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Takes a snapshot from Consul, verifies it and puts it into a store; deletes expired ones.
+///
+/// @param retain how many are kept, 0 for all
+/// @param temporary where the archive is until it is in the store
+public record SnapshotSaver(
+        ConsulClient consul,
+        SnapshotStore store,
+        int retain,
+        Path temporary,
+        InstantSource clock,
+        TransferProgress progress) {
+
+    public StoredSnapshot save() throws SnapshotException {
+        Path file = temporaryFile(temporary);
+        try {
+            value(
+                    consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes)),
+                    "for a snapshot into " + file);
+            AgentSelf self = value(consul.self(), "who it is");
+            progress.at("verifying it", 0);
+            SnapshotArchive archive = SnapshotArchive.read(file);
+            SnapshotName name = SnapshotName.of(archive, clock.instant(), self.datacenter(), self.version());
+            progress.at("storing it", 0);
+            return store.put(name, file);
+        } finally {
+            delete(file);
+        }
+    }
+
+    /// Deletes the oldest snapshots of a datacenter, so that as many are left as are to be kept, and returns them.
+    /// @param all those in the store, the newest first
+    public List<StoredSnapshot> expire(List<StoredSnapshot> all, String datacenter) throws SnapshotException {
+        List<StoredSnapshot> expired = all.stream()
+                .filter(each -> retain > 0 && each.name().datacenter().equals(datacenter))
+                .skip(retain)
+                .toList();
+        List<StoredSnapshot> deleted = new ArrayList<>();
+        for (StoredSnapshot each : expired.reversed()) {
+            store.delete(each);
+            deleted.add(each);
+        }
+        return deleted;
+    }
+
+    /// Makes a file that only this user can read, and that doesn't outlive the JVM.
+    public static Path temporaryFile(Path directory) throws SnapshotException {
+        try {
+            Path file = Files.createTempFile(directory, "consul-launcher-", ".snap");
+            file.toFile().deleteOnExit();
+            return file;
+        } catch (IOException e) {
+            throw new SnapshotException("can't create a file in " + directory + " (" + FileErrors.describe(e)
+                    + "): set TMPDIR to a directory with room for a snapshot");
+        }
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            // The JVM tries again at its end.
+        }
+    }
+
+    /// What Consul answered.
+    ///
+    /// @param what it was asked
+    public static <T> T value(ApiAnswer<T> answer, String what) throws SnapshotException {
+        if (answer instanceof ApiAnswer.Ok<T>(T value)) {
+            return value;
+        }
+        throw new SnapshotException(
+                answer instanceof ApiAnswer.Denied
+                        ? "Consul denies what was asked, " + what
+                                + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
+                                + " management token, which has acl = \"write\""
+                        : "Consul can't be asked " + what + ": " + answer.describe()
+                                + (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()
+                                        ? ": start the agent, or set CONSUL_HTTP_ADDR to where it listens"
+                                        : ""));
+    }
+}

@@ -1,0 +1,65 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.config.Settings;
+import consul.launcher.config.SnapshotSettings;
+import consul.launcher.config.SnapshotSettings.Location;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps snapshots, and small texts beside them. What else is at its place is neither shown nor touched. Archives are
+/// copied between files through a small buffer, whatever their size.
+public interface SnapshotStore {
+
+    static SnapshotStore open(Settings settings) throws SnapshotException {
+        return open(settings, (_, _) -> {});
+    }
+
+    static SnapshotStore open(Settings settings, TransferProgress progress) throws SnapshotException {
+        return switch (settings.snapshot()
+                .location()
+                .orElseThrow(() -> new SnapshotException("no place for snapshots is known: set " + SnapshotSettings.URL
+                        + " to s3://bucket/prefix or to file:///path"))) {
+            case Location.Directory(Path path) -> new FileSnapshotStore(path);
+            case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, progress);
+        };
+    }
+
+    /// The snapshots of all datacenters, the newest first.
+    List<StoredSnapshot> list() throws SnapshotException;
+
+    /// Adds a snapshot. It appears as a whole or not at all.
+    StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException;
+
+    /// Copies a snapshot to a file.
+    void copy(SnapshotName name, Path to) throws SnapshotException;
+
+    /// Copies a snapshot to a file, and verifies it there.
+    default SnapshotArchive get(StoredSnapshot snapshot, Path to) throws SnapshotException {
+        SnapshotName name = snapshot.name();
+        copy(name, to);
+        String why;
+        try {
+            SnapshotArchive archive = SnapshotArchive.read(to);
+            if (archive.sha256().startsWith(name.digest())) {
+                return archive;
+            }
+            why = "its SHA-256 is " + archive.sha256();
+        } catch (SnapshotException e) {
+            if (!e.isDamaged()) {
+                throw e;
+            }
+            why = e.getMessage();
+        }
+        throw SnapshotException.damaged("snapshot " + name + " is damaged: " + why
+                + "; use an older one (consul-launcher snapshot list), and delete this");
+    }
+
+    void delete(StoredSnapshot snapshot) throws SnapshotException;
+
+    /// Reads a small text; empty if there is none with this name.
+    Optional<String> readText(String name) throws SnapshotException;
+
+    /// Writes a small text in the place of a former one.
+    void writeText(String name, String text) throws SnapshotException;
+}

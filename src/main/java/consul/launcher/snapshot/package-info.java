@@ -1,5 +1,0 @@
-/// Snapshots of the cluster's state: taken from Consul, checked, and kept in a directory or an S3 bucket.
-@NullMarked
-package consul.launcher.snapshot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,162 @@
+package consul.launcher.operator.aws;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.MockServers;
+import java.util.List;
+import java.util.Optional;
+import javax.xml.stream.XMLStreamException;
+import mockwebserver3.MockWebServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What should have a limit of its own must not stall the others when it loses it.
+@Timeout(60)
+final class InstancesPageTest {
+
+    /// With what EC2 sends besides, where names repeat on other levels.
+    private static final String WHOLE = """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <DescribeInstancesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/">
+                <requestId>8f7724cf-496f-496e-8fe3-example</requestId>
+                <nextToken>abc+/=&amp;</nextToken>
+                <reservationSet>
+                    <item>
+                        <reservationId>r-1234567890abcdef0</reservationId>
+                        <groupSet><item><groupId>sg-1</groupId><groupName>a</groupName></item></groupSet>
+                        <instancesSet>
+                            <item>
+                                <instanceId>i-1234567890abcdef0</instanceId>
+                                <instanceState><code>16</code><name>running</name></instanceState>
+                                <blockDeviceMapping><item><ebs><status>attached</status></ebs></item></blockDeviceMapping>
+                                <privateIpAddress>10.0.0.12</privateIpAddress>
+                                <tagSet>
+                                    <item><key>Name</key><value>consul</value></item>
+                                    <item><key>aws:autoscaling:groupName</key><value>servers</value></item>
+                                    <item><key>Role</key><value>server</value></item>
+                                </tagSet>
+                                <networkInterfaceSet>
+                                    <item><privateIpAddress>10.0.0.99</privateIpAddress></item>
+                                </networkInterfaceSet>
+                            </item>
+                            <item>
+                                <instanceId>i-2</instanceId>
+                                <instanceState><code>48</code><name>terminated</name></instanceState>
+                                <reason>User initiated</reason>
+                            </item>
+                        </instancesSet>
+                        <requesterId>AIDA</requesterId>
+                    </item>
+                    <item><instancesSet><item>
+                        <instanceId>i-3</instanceId>
+                        <instanceState><name>pending</name></instanceState>
+                        <networkInterfaceSet><item><ipv6AddressesSet>
+                            <item><ipv6Address>2001:db8::1</ipv6Address></item>
+                            <item><ipv6Address>2001:db8::2</ipv6Address></item>
+                        </ipv6AddressesSet></item></networkInterfaceSet>
+                    </item></instancesSet></item>
+                </reservationSet>
+            </DescribeInstancesResponse>
+            """;
+
+    private static InstancesPage page(String xml) throws XMLStreamException {
+        return InstancesPage.read(xml);
+    }
+
+    private static void assertRefused(String reason, String xml) {
+        String message = String.valueOf(
+                assertThrows(XMLStreamException.class, () -> page(xml)).getMessage());
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void readsEveryInstance() throws XMLStreamException {
+        assertEquals(
+                new InstancesPage(
+                        List.of(
+                                new Ec2Instance(
+                                        "i-1234567890abcdef0",
+                                        Ec2Instance.State.RUNNING,
+                                        Optional.of("10.0.0.12"),
+                                        Optional.of("servers")),
+                                new Ec2Instance("i-2", Ec2Instance.State.TERMINATED, Optional.empty()),
+                                new Ec2Instance("i-3", Ec2Instance.State.PENDING, Optional.of("2001:db8::1"))),
+                        "abc+/=&"),
+                page(WHOLE));
+        assertEquals(
+                new InstancesPage(List.of(), ""),
+                page("<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shutting-down, SHUTTING_DOWN",
+        "terminated, TERMINATED",
+        "stopping, STOPPING",
+        "stopped, STOPPED",
+        "Terminated, UNKNOWN",
+        "hibernated, UNKNOWN"
+    })
+    void knowsEveryState(String text, Ec2Instance.State state) throws XMLStreamException {
+        assertEquals(
+                state,
+                page(ScriptedEc2.page("", ScriptedEc2.instance("i-1", text)))
+                        .instances()
+                        .getFirst()
+                        .state());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"reservations\": []}",
+                "<DescribeInstancesResponse></DescribeInstancesResponse>",
+                "<html><body>Sign in</body></html>",
+                "<Response><Errors/></Response>",
+                "<x><DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse></x>"
+            })
+    void refusesOtherAnswers(String xml) {
+        assertThrows(XMLStreamException.class, () -> page(xml));
+    }
+
+    @Test
+    void refusesAnAnswerThatWasCutOffAnywhere() {
+        String whole = ScriptedEc2.page("t", ScriptedEc2.instance("i-1", "running"));
+        for (int length = 0; length < whole.length(); length++) {
+            String cut = whole.substring(0, length);
+            assertThrows(XMLStreamException.class, () -> page(cut), cut);
+        }
+    }
+
+    @Test
+    void refusesAnInstanceWithoutIdOrState() {
+        assertRefused("no id", ScriptedEc2.page("", ScriptedEc2.instance(" ", "running")));
+        assertRefused("no state", ScriptedEc2.page("", ScriptedEc2.instance("i-1", "")));
+    }
+
+    @Test
+    void refusesEndlessDepth() {
+        assertRefused("depth", "<DescribeInstancesResponse>" + "<a>".repeat(1_000));
+    }
+
+    /// Neither fetches them nor expands entities.
+    @Test
+    void refusesDocumentTypes() throws Exception {
+        try (MockWebServer elsewhere = MockServers.start("127.0.0.1")) {
+            String url = elsewhere.url("/secret").toString();
+            for (String type :
+                    List.of("SYSTEM \"" + url + "\"", "[<!ENTITY x SYSTEM \"" + url + "\">]", "[<!ENTITY x 'x'>]")) {
+                assertRefused(
+                        "document type",
+                        "<!DOCTYPE DescribeInstancesResponse " + type + "><DescribeInstancesResponse><reservationSet/>"
+                                + "<nextToken>&x;</nextToken></DescribeInstancesResponse>");
+            }
+            assertEquals(0, elsewhere.getRequestCount());
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package consul.launcher.operator.aws;
+
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.Environment;
+import consul.launcher.config.Proxies;
+import consul.launcher.testkit.ScriptedServer;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import mockwebserver3.MockResponse;
+import org.junit.jupiter.api.Assertions;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+
+/// Server in the place of the EC2 API, or of a proxy before it, that gives the answers of a test one by one.
+final class ScriptedEc2 extends ScriptedServer {
+
+    static final AwsCredentials CREDENTIALS = AwsBasicCredentials.create("AKIDEXAMPLE", "secret");
+
+    URI endpoint() {
+        return server.url("/").uri();
+    }
+
+    /// A client that makes no pauses.
+    Ec2Client client() {
+        return client("k", "v");
+    }
+
+    /// @param key the servers' tag
+    Ec2Client client(String key, String value) {
+        return client(
+                endpoint(),
+                Map.of("TAG_KEY", key, "TAG_VALUE", value),
+                new Ec2Credentials("the test", () -> CREDENTIALS));
+    }
+
+    static Ec2Client client(URI endpoint, Map<String, String> variables, Ec2Credentials credentials) {
+        return client(endpoint, variables, credentials, Duration.ofSeconds(30), BackoffStrategy.retryImmediately());
+    }
+
+    static Ec2Client client(
+            URI endpoint,
+            Map<String, String> variables,
+            Ec2Credentials credentials,
+            Duration attemptTimeout,
+            BackoffStrategy backoff) {
+        Proxies proxies = Proxies.from(new Environment(variables), problem -> Assertions.fail(problem.line()));
+        AwsClient api = new AwsClient(
+                new AwsService("EC2", "2016-11-15", endpoint, "eu-central-1"),
+                proxies,
+                credentials,
+                attemptTimeout,
+                backoff);
+        return new Ec2Client(AgentSettings.from(new Environment(variables)).tag(), () -> api);
+    }
+
+    void answers(String body) {
+        answers(200, body);
+    }
+
+    @Override
+    public void answers(int status, String body) {
+        answers(new MockResponse.Builder()
+                .code(status)
+                .setHeader("Content-Type", body.startsWith("<html") ? "text/html" : "text/xml;charset=UTF-8")
+                .body(body));
+    }
+
+    String form() {
+        var body = request().getBody();
+        return body == null ? "" : body.utf8();
+    }
+
+    static String page(String nextToken, String... instances) {
+        return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+                + "<DescribeInstancesResponse xmlns=\"http://ec2.amazonaws.com/doc/2016-11-15/\">"
+                + "<requestId>6d2f8d3c</requestId><reservationSet>" + String.join("", instances) + "</reservationSet>"
+                + (nextToken.isEmpty() ? "" : "<nextToken>" + nextToken + "</nextToken>")
+                + "</DescribeInstancesResponse>";
+    }
+
+    static String instance(String id, String state) {
+        return "<item><reservationId>r-1</reservationId><instancesSet><item><instanceId>" + id
+                + "</instanceId><instanceState><code>16</code><name>" + state
+                + "</name></instanceState></item></instancesSet></item>";
+    }
+
+    static String error(String code, String message) {
+        return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<Response><Errors><Error><Code>" + code + "</Code><Message>"
+                + message + "</Message></Error></Errors><RequestID>req-1</RequestID></Response>";
+    }
+}

@@ -1,0 +1,113 @@
+package consul.launcher.operator.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What earlier releases left in the data directory opens whole.
+final class EarlierRecoveryStateTest {
+
+    private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
+
+    @TempDir
+    private Path data;
+
+    private final RecordedLog said = new RecordedLog();
+
+    private RecoveryFiles open(String state) {
+        EarlierRelease.copy(state, data);
+        return new RecoveryFiles(data);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start"})
+    void readsEveryFactOfTheLedgerAndWritesItTheSameWay(String state) throws IOException {
+        RecoveryLedger ledger = open(state).loadLedger(LATER, said.log());
+
+        assertEquals(
+                Set.of("i-0dd00000000000012", "i-0dd00000000000013"),
+                ledger.proofs().keySet());
+        assertEquals(
+                5,
+                ledger.names().keySet().stream().filter(ledger::knowsInstance).count());
+        assertEquals(Files.readString(data.resolve("launcher/ledger")), ledger.text());
+    }
+
+    @Test
+    void readsUntilWhenTheLogWasComplete() throws IOException {
+        assertEquals(
+                Optional.of(Instant.parse("2026-12-25T01:26:49.381157134Z")),
+                open("f3ecaa7/start").completeAt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"f103fcc/start, 91a1f1b87cee", "f3ecaa7/start, 4a8a92dffc03"})
+    void readsOwnerAndPlanAndContinuesTheAuditLog(String state, String hash) throws IOException {
+        RecoveryFiles files = open(state);
+        OperatorOrders orders = new OperatorOrders(files, () -> LATER);
+        String audit = Files.readString(data.resolve(RecoveryFiles.AUDIT));
+
+        files.appendAudit("more\n");
+
+        assertEquals(Optional.of("i-0dd00000000000011"), files.state().owner());
+        assertEquals(Optional.of(hash), orders.planned());
+        assertEquals(audit + "more\n", Files.readString(data.resolve(RecoveryFiles.AUDIT)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"f103fcc/copy, COPY", "f103fcc/write, WRITE", "f103fcc/start, START", "f3ecaa7/start, START"})
+    void showsAndTakesBackARecoveryThatWasCutOff(String state, String step) throws IOException {
+        RecoveryFiles files = open(state);
+        String status = new OperatorOrders(files, () -> LATER).status();
+
+        files.settleInterrupted(said.log());
+
+        said.assertHas("Consul starts as before");
+        assertTrue(status.contains(" " + step + "\n"), status);
+        for (String name : List.of(
+                "raft/peers.json", "raft/peers.json.launcher", "launcher/journal", "raft-before-91a1f1b87cee.part")) {
+            assertFalse(Files.exists(data.resolve(name)), name);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f103fcc/copy", "f103fcc/write", "f103fcc/start", "f3ecaa7/start"})
+    void startsWithAPeersJsonThatAPersonWroteAfterwards(String state) throws IOException {
+        RecoveryFiles files = open(state);
+        Files.writeString(data.resolve("raft/peers.json"), "[]");
+
+        files.settleInterrupted(said.log());
+
+        assertEquals("[]", Files.readString(data.resolve("raft/peers.json")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "f103fcc/start, 9c43676a-5465-6995-057b-5563dfd82636",
+        "f3ecaa7/start, 6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636"
+    })
+    void keepsAPlanThatConsulTookInForItsVerification(String state, String voter) throws IOException {
+        RecoveryFiles files = open(state);
+        Files.delete(data.resolve("raft/peers.json"));
+
+        files.settleInterrupted(said.log());
+
+        said.assertHas("it is verified once Consul runs");
+        assertEquals(Set.of(voter), files.plannedIds());
+    }
+}

@@ -1,0 +1,231 @@
+package consul.launcher.operator.recovery;
+
+import static consul.launcher.operator.recovery.Scene.address;
+import static consul.launcher.operator.recovery.Scene.id;
+import static consul.launcher.operator.recovery.Scene.instance;
+import static consul.launcher.operator.recovery.Scene.server;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.config.Problem;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Recovery among servers whose node names aren't the ids of their instances.
+final class NodeNamesTest {
+
+    private static final String FORGOTTEN_INSTANCE = "i-000000ff";
+
+    private final Outage it = new Outage();
+    private final QuorumRecovery launcher = it.launcher();
+
+    /// Gossip sees a server alive under this name.
+    ///
+    /// @param at the letter of its address
+    private void gossip(String letter, String name, String at) {
+        it.members.removeIf(member -> member.id().equals(Optional.of(id(letter))));
+        it.members.add(Scene.member(name, id(letter), address(at), Member.Status.ALIVE));
+    }
+
+    /// A server of the official image: a host name, and no metadata.
+    private void official(String letter) {
+        gossip(letter, "host-" + letter, letter);
+        it.reports.computeIfPresent(letter, (_, report) -> report.withName("host-" + letter));
+    }
+
+    private void assertRecovers(QuorumRecovery by) {
+        assertTrue(it.pollUntil(by, it::hasLeader), it.said::toString);
+    }
+
+    private void assertBlocked(QuorumRecovery by, String why) {
+        it.poll(by, 200);
+        assertEquals(List.of(), it.did);
+        it.said.assertHas(why);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stack-17", FORGOTTEN_INSTANCE, "i-0000000a"})
+    void recoversWhateverADeadServerWasCalled(String name) {
+        gossip("a", "stack-1", "a");
+        gossip("b", name, "b");
+        it.calm(launcher);
+        it.lose();
+
+        assertRecovers(launcher);
+        assertFalse(it.said.has("can't work yet"), it.said::toString);
+    }
+
+    @Test
+    void remembersTheInstancesAcrossARestart() {
+        gossip("b", "stack-17", "b");
+        it.calm(launcher);
+        it.lose();
+
+        assertRecovers(it.launcher());
+    }
+
+    @Test
+    void findsTheInstanceOfAServerThatNeverAnsweredInTheCatalog() {
+        gossip("c", "stack-17", "c");
+        it.catalog.put("stack-17", instance("c"));
+        it.reports.remove("c");
+        it.calm(launcher);
+        it.lose();
+
+        assertRecovers(launcher);
+    }
+
+    @Test
+    void takesTheNameOfAServerThatNeverAnsweredIfItIsAnInstanceId() {
+        it.reports.remove("c");
+        it.calm(launcher);
+        it.lose();
+
+        assertRecovers(launcher);
+    }
+
+    @Test
+    void dropsANameThatWasTakenForAnInstanceOnceTheServerAnswers() {
+        gossip("c", FORGOTTEN_INSTANCE, "c");
+        it.reports.remove("c");
+        it.calm(launcher);
+        it.raft("c", 100);
+        it.calm(launcher);
+        it.lose();
+
+        assertRecovers(launcher);
+    }
+
+    // ---- a volume that has moved to an instance without the tag, and has kept its name
+
+    @Test
+    void provesNoMovedServerDeadByItsOldInstance() throws IOException {
+        it.calm(launcher);
+        it.instances.put(instance("c"), State.TERMINATED);
+        it.reports.remove("c");
+        gossip("c", instance("c"), "d");
+        RaftStats raft = Scene.of("abc").raft(2, 100);
+        it.reports.put("d", Scene.report(instance("d"), id("c"), address("d"), raft));
+        it.poll(launcher, 90);
+        assertTrue(it.files.ledger().proof(instance("c")).isPresent(), "proven before EC2 forgets it");
+
+        it.reports.remove("d");
+        it.lose();
+
+        assertBlocked(launcher, "EC2 does not list " + instance("d"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c", "d"})
+    void provesNoServerDeadThatCameBackWithoutSayingWhere(String at) {
+        it.catalog.put(instance("c"), instance("c"));
+        it.calm(launcher);
+        it.fail("c");
+        it.instances.put(instance("c"), at.equals("c") ? State.TERMINATED : State.STOPPED);
+        it.poll(launcher, 90);
+        gossip("c", instance("c"), at);
+        it.calm(launcher);
+        it.lose();
+
+        assertBlocked(it.launcher(), "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void provesNoServerDeadThatGossipSeesAlive() {
+        it.calm(launcher);
+        it.lose();
+        gossip("c", instance("c"), "c");
+
+        assertBlocked(launcher, "i-0000000c may be alive at 10.0.0.12");
+    }
+
+    @Test
+    void takesNoAnswerForThatOfAnotherServerOnTheSameInstance() {
+        RaftStats raft = Scene.raft(2, 100, server("a", true), server("b", true), server("c", true), server("d", true));
+        it.raft("a", raft);
+        gossip("d", "second-task", "d");
+        it.reports.put("d", Scene.report(instance("a"), id("d"), address("d"), raft));
+        it.calm(launcher);
+        it.fail("d");
+        it.lose();
+
+        assertBlocked(launcher, "second-task may be alive");
+    }
+
+    // ---- a cluster that is half moved
+
+    @Test
+    void namesTheServersOfUnknownInstancesOnceAndSaysWhenNoneIsLeft() {
+        official("b");
+        official("c");
+        it.poll(launcher, 1);
+        it.said.assertHas("quorum recovery can't work yet: the EC2 instance of host-b, host-c isn't known: run each");
+
+        it.raft("b", 100);
+        it.poll(launcher, 400);
+        assertEquals(0, it.said.count("now covers every server"));
+        it.raft("c", 100);
+        it.poll(launcher, 60);
+
+        assertEquals(1, it.said.count("can't work yet"), it.said::toString);
+        assertEquals(1, it.said.count("now covers every server"), it.said::toString);
+        it.lose();
+        assertRecovers(launcher);
+    }
+
+    @Test
+    void namesAServerThatStaysSilent() {
+        it.reports.remove("c");
+        it.poll(launcher, 30);
+        assertEquals("", it.said.toString(), "it may have died just now");
+
+        it.poll(launcher, 400);
+        assertEquals(1, it.said.count("the HTTP API of i-0000000c can't be read from here"), it.said::toString);
+    }
+
+    @Test
+    void provesNoServerDeadThatWentBackToTheOfficialImage() {
+        it.calm(launcher);
+        official("c");
+        it.calm(launcher);
+        it.lose();
+
+        assertBlocked(launcher, "no node metadata instance-id was seen of host-c");
+    }
+
+    @Test
+    void recoversBesideALivingServerOfTheOfficialImage() {
+        it.calm(launcher);
+        it.lose();
+        it.instances.put(instance("d"), State.RUNNING);
+        it.raft("d", AgentReport.BLANK);
+        official("d");
+
+        assertRecovers(launcher);
+    }
+
+    @Test
+    void tellsDoctorWhichServersWouldBlockARecovery() {
+        CoverageCheck check = new CoverageCheck(it);
+        assertEquals(Optional.of(List.of()), check.problems().toOptional());
+
+        official("b");
+        it.reports.remove("c");
+
+        assertEquals(
+                List.of(
+                        "quorum recovery can't work yet: the EC2 instance of host-b isn't known",
+                        "quorum recovery can't work yet: the HTTP API of i-0000000c can't be read from here"),
+                check.problems().toOptional().orElseThrow().stream()
+                        .map(Problem::what)
+                        .toList());
+    }
+}

@@ -1,0 +1,343 @@
+package consul.launcher.operator.recovery;
+
+import static consul.launcher.operator.recovery.Scene.address;
+import static consul.launcher.operator.recovery.Scene.id;
+import static consul.launcher.operator.recovery.Scene.instance;
+import static consul.launcher.operator.recovery.Scene.server;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.process.AgentControl;
+import consul.launcher.testkit.RecordedLog;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/// The server `a` with two others, `b` and `c`, for the procedure: agents, EC2, files and Consul's process are what
+/// a test says, and no time passes but the test's own.
+final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
+
+    /// How long it takes to copy the raft directory for the first time.
+    Duration copying = Duration.ZERO;
+
+    final MemoryFiles disk = new MemoryFiles(new HashMap<>()) {
+        @Override
+        void copyRaft(String copy, boolean last, BooleanSupplier late) throws IOException {
+            Instant end = now.plus(last ? Duration.ZERO : copying);
+            while (now.isBefore(end)) {
+                pass(Duration.ofSeconds(5));
+                assertFalse(late.getAsBoolean());
+            }
+            // The second time little has changed.
+            copying = Duration.ZERO;
+            super.copyRaft(copy, last, late);
+        }
+    };
+    final RecoveryFiles files = new RecoveryFiles(disk);
+    Instant now = Instant.parse("2026-11-22T12:00:00Z");
+    RecoveryMode mode = RecoveryMode.AUTO;
+
+    /// What the agents say, by letter; one that is down isn't there.
+    final Map<String, AgentReport> reports = new TreeMap<>();
+
+    final Map<String, String> refusals = new HashMap<>();
+    List<Member> members = new ArrayList<>();
+    Runnable onAskedForLeader = () -> {};
+    int askedSelf;
+
+    /// The instances in the catalog, by node name.
+    final Map<String, String> catalog = new HashMap<>();
+
+    /// Whether the log has an entry that Consul dies of in a recovery. A snapshot ends that.
+    boolean hasSplitEntry;
+
+    boolean maySnapshot = true;
+    int panics;
+
+    final Map<String, State> instances = new TreeMap<>();
+    Optional<AwsFailure> failure = Optional.empty();
+    final List<Duration> given = new ArrayList<>();
+    Collection<String> askedIds = List.of();
+    Runnable onEc2 = () -> {};
+
+    /// What was done to Consul.
+    final List<String> did = new ArrayList<>();
+
+    boolean runs = true;
+    Runnable onStop = () -> {};
+
+    /// Why Consul can't be started, once.
+    String broken = "";
+
+    /// Whether Consul elects a leader with what it took in.
+    boolean elects = true;
+
+    /// Before each line of the log.
+    Runnable onLog = () -> {};
+
+    final RecordedLog said = new RecordedLog();
+    final Log log = said.log(() -> onLog.run());
+
+    Outage() {
+        for (String letter : List.of("a", "b", "c")) {
+            raft(letter, 100);
+            members.add(Scene.member(instance(letter), id(letter), address(letter), Member.Status.ALIVE));
+            instances.put(instance(letter), State.RUNNING);
+        }
+        leader(address("b"));
+    }
+
+    // ---- what a test says
+
+    void raft(String letter, long index) {
+        raft(letter, Scene.raft(2, index, server("a", true), server("b", true), server("c", true)));
+    }
+
+    void raft(String letter, RaftStats raft) {
+        String leader = reports.containsKey(letter) ? reports.get(letter).leader() : "";
+        reports.put(letter, new AgentReport(instance(letter), id(letter), address(letter), raft, leader));
+    }
+
+    /// Every agent knows this one.
+    void leader(String leader) {
+        reports.replaceAll((_, it) -> knowing(it, leader));
+    }
+
+    void leader(String letter, String leader) {
+        reports.computeIfPresent(letter, (_, it) -> knowing(it, leader));
+    }
+
+    private static AgentReport knowing(AgentReport it, String leader) {
+        return new AgentReport(it.name(), it.raftId(), it.address(), it.raft(), leader);
+    }
+
+    void fail(String letter) {
+        members.replaceAll(it -> it.id().equals(Optional.of(id(letter)))
+                ? Scene.member(it.name(), id(letter), it.raftAddress(), Member.Status.FAILED)
+                : it);
+        reports.remove(letter);
+    }
+
+    /// The other two are gone for good, and EC2 says so.
+    void lose() {
+        for (String letter : List.of("b", "c")) {
+            fail(letter);
+            instances.put(instance(letter), State.TERMINATED);
+        }
+        leader("");
+    }
+
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    // ---- the launcher
+
+    RecoverySettings settings() {
+        return new RecoverySettings(
+                mode,
+                RecoverySettings.LEAST_CONFIRMATION,
+                RecoverySettings.DEFAULT_MAX_LOSS,
+                Optional.of("Role=consul"));
+    }
+
+    /// A new launcher on the same disk.
+    QuorumRecovery launcher() {
+        return new QuorumRecovery(settings(), instance("a"), files, this, this, this, () -> now, log);
+    }
+
+    boolean hasLeader() {
+        return !ownLeader().isEmpty();
+    }
+
+    private String ownLeader() {
+        AgentReport own = reports.get("a");
+        return own == null ? "" : own.leader();
+    }
+
+    AgentStatus status() {
+        return new AgentStatus(new ApiAnswer.Ok<>(ownLeader()), Optional.empty(), System.nanoTime());
+    }
+
+    /// Polls every two seconds while there is a leader, until the log is known to be complete.
+    QuorumRecovery calm(QuorumRecovery launcher) {
+        for (int i = 0; i < 12; i++) {
+            launcher.poll(status());
+            pass(Duration.ofSeconds(2));
+        }
+        return launcher;
+    }
+
+    /// Polls every second.
+    void poll(QuorumRecovery launcher, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            launcher.poll(status());
+            pass(Duration.ofSeconds(1));
+        }
+    }
+
+    /// Polls every second until something is true, two minutes at most.
+    ///
+    /// @return whether it came true
+    boolean pollUntil(QuorumRecovery launcher, BooleanSupplier condition) {
+        for (int i = 0; i < 120 && !condition.getAsBoolean(); i++) {
+            poll(launcher, 1);
+        }
+        return condition.getAsBoolean();
+    }
+
+    /// Seconds from one time to the next, without those that follow at once.
+    static List<Long> pauses(List<Instant> times) {
+        List<Instant> distinct = times.stream().distinct().toList();
+        return IntStream.range(1, distinct.size())
+                .mapToObj(i ->
+                        Duration.between(distinct.get(i - 1), distinct.get(i)).toSeconds())
+                .toList();
+    }
+
+    String read(String name) {
+        return disk.texts.getOrDefault(name, "");
+    }
+
+    // ---- agents
+
+    private ApiAnswer<AgentReport> answer(String letter) {
+        if (refusals.containsKey(letter)) {
+            return new ApiAnswer.Denied<>(refusals.get(letter));
+        }
+        AgentReport report = reports.get(letter);
+        return report == null ? new ApiAnswer.Unreachable<>("down", false) : new ApiAnswer.Ok<>(report);
+    }
+
+    @Override
+    public ApiAnswer<String> leader() {
+        onAskedForLeader.run();
+        return answer("a").then(own -> new ApiAnswer.Ok<>(own.leader()));
+    }
+
+    @Override
+    public ApiAnswer<List<Member>> members() {
+        return reports.containsKey("a")
+                ? new ApiAnswer.Ok<>(List.copyOf(members))
+                : new ApiAnswer.Unreachable<>("down", false);
+    }
+
+    @Override
+    public ApiAnswer<AgentReport> self() {
+        askedSelf++;
+        return answer("a");
+    }
+
+    @Override
+    public Optional<String> registeredInstance(Member server) {
+        return Optional.ofNullable(catalog.get(server.name()));
+    }
+
+    @Override
+    public ApiAnswer<?> takeSnapshot() {
+        if (!maySnapshot) {
+            return new ApiAnswer.Denied<>("acl = \"write\"");
+        }
+        hasSplitEntry = false;
+        return new ApiAnswer.Ok<>("");
+    }
+
+    @Override
+    public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
+        Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
+        for (String letter : List.of("b", "c", "d")) {
+            String host = Member.host(address(letter));
+            if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
+                answers.put(host, answer(letter));
+            }
+        }
+        return answers;
+    }
+
+    // ---- EC2
+
+    @Override
+    public DescribeInstancesResult tagged(Duration within) {
+        given.add(within);
+        return answer();
+    }
+
+    @Override
+    public DescribeInstancesResult byIds(Collection<String> ids, Duration within) {
+        given.add(within);
+        askedIds = ids;
+        return answer();
+    }
+
+    private DescribeInstancesResult answer() {
+        onEc2.run();
+        return failure.isPresent()
+                ? failure.get()
+                : new DescribeInstancesResult.Instances(instances.entrySet().stream()
+                        .map(it -> new Ec2Instance(
+                                it.getKey(),
+                                it.getValue(),
+                                Optional.of(Member.host(address(it.getKey().substring(9))))))
+                        .toList());
+    }
+
+    // ---- Consul's process, which does with peers.json what Consul does: takes it in at its start, and leads by it
+
+    @Override
+    public void stop() {
+        did.add("stop");
+        runs = false;
+        onStop.run();
+    }
+
+    @Override
+    public void start(IntPredicate restart) throws IOException {
+        if (hasSplitEntry) {
+            panics++;
+            if (!restart.test(2)) {
+                return;
+            }
+        }
+        start();
+    }
+
+    @Override
+    public void start() throws IOException {
+        if (!broken.isEmpty()) {
+            String why = broken;
+            broken = "";
+            throw new IOException(why);
+        }
+        did.add("start");
+        runs = true;
+        String peers = disk.texts.remove("raft/peers.json");
+        if (peers != null) {
+            did.add("took in " + peers);
+            if (elects) {
+                raft("a", Scene.raft(3, 102, server("a", true)));
+                leader(address("a"));
+            }
+        }
+    }
+}

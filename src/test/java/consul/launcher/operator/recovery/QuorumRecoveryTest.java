@@ -1,0 +1,484 @@
+package consul.launcher.operator.recovery;
+
+import static consul.launcher.operator.recovery.Scene.address;
+import static consul.launcher.operator.recovery.Scene.id;
+import static consul.launcher.operator.recovery.Scene.instance;
+import static consul.launcher.operator.recovery.Scene.server;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class QuorumRecoveryTest {
+
+    private final Outage it = new Outage();
+
+    /// Two of three servers are lost, and the log was complete just before.
+    private QuorumRecovery lost() {
+        QuorumRecovery launcher = it.calm(it.launcher());
+        it.lose();
+        return launcher;
+    }
+
+    private void assertRecovers(QuorumRecovery launcher) {
+        assertTrue(it.pollUntil(launcher, it::hasLeader), it.said::toString);
+    }
+
+    private void assertStartsAgain(QuorumRecovery launcher) {
+        assertTrue(it.pollUntil(launcher, () -> it.did.contains("start")), it.said::toString);
+    }
+
+    @Test
+    void recoversTheOnlySurvivorOfThree() {
+        QuorumRecovery launcher = lost();
+        Instant lost = it.now;
+
+        assertRecovers(launcher);
+        launcher.poll(it.status());
+        launcher.poll(it.status());
+
+        assertEquals(List.of("stop", "start", """
+                took in [
+                  {"id": "id-a", "address": "10.0.0.10:8300", "non_voter": false}
+                ]
+                """), it.did);
+        String audit = it.read("launcher/audit.log");
+        assertTrue(audit.contains("applying plan ") && audit.contains(" is verified: there is a leader"), audit);
+        it.said.assertHas("[WARN]  launcher: recovered by plan ");
+        assertEquals("", it.read("launcher/journal") + it.read("launcher/peers.json") + it.read("launcher/report"));
+        assertEquals(
+                1,
+                it.disk.texts.keySet().stream()
+                        .filter(name -> name.startsWith("raft-before-"))
+                        .count());
+        // Two answers of EC2, 30 s apart.
+        assertTrue(Duration.between(lost, it.now).toSeconds() < 40, it.now::toString);
+    }
+
+    /// All that it joined were lost before it was a voter, and before its log was seen to be complete. Without an entry
+    /// that names it, there may be more that it lacks.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recoversANewcomerThatIsLeftAlone(boolean named) {
+        RaftServer[] others = {server("b", true), server("c", true)};
+        it.raft("a", Scene.raft(2, 100, named ? new RaftServer[] {others[0], others[1], server("a", false)} : others));
+        it.disk.texts.put("node-id", id("a"));
+        it.disk.idMade = it.now;
+        QuorumRecovery launcher = it.launcher();
+        it.poll(launcher, 1);
+        it.lose();
+
+        assertEquals(named, it.pollUntil(launcher, it::hasLeader), it.said::toString);
+        assertEquals(!named, it.said.has("this server's log was never known to be complete"), it.said::toString);
+    }
+
+    /// All three were lost, and this one came while others lived that had no quorum any more.
+    @ParameterizedTest
+    @EnumSource(RecoveryMode.class)
+    void restartsAServerWithoutDataThatRemembersDeadOnes(RecoveryMode mode) {
+        it.mode = mode;
+        it.onStop = () -> it.members.removeIf(member -> !member.isLiveServer());
+        it.raft("a", AgentReport.BLANK);
+        it.lose();
+
+        it.poll(it.launcher(), 600);
+
+        assertEquals(mode == RecoveryMode.AUTO ? List.of("stop", "start") : List.of(), it.did, it.said::toString);
+    }
+
+    /// Consul logs each refusal as an error.
+    @Test
+    void seldomAsksAnAgentThatRefuses() {
+        QuorumRecovery launcher = it.launcher();
+        AgentStatus withLeader = it.status();
+        it.refusals.put("a", "agent = \"read\"");
+
+        for (int poll = 0; poll < 150; poll++) {
+            it.pass(Duration.ofSeconds(4));
+            launcher.poll(withLeader);
+        }
+
+        assertEquals(5, it.askedSelf, "in ten minutes");
+    }
+
+    @Test
+    void asksEc2OnlyOnceSomethingIsWrong() {
+        QuorumRecovery launcher = it.calm(it.launcher());
+        assertEquals(List.of(), it.given);
+
+        it.fail("c");
+        it.poll(launcher, 600);
+        // After at most 20 seconds, then after 5, 10, 20, 40 seconds, then every minute. By tag and by id.
+        assertEquals(2 * 13, it.given.size(), 2);
+    }
+
+    @Test
+    void asksEc2EveryFiveSecondsUntilTheConfirmationTimeIsOver() {
+        QuorumRecovery launcher = lost();
+        List<Instant> asked = new ArrayList<>();
+        it.onEc2 = () -> asked.add(it.now);
+        it.poll(launcher, 10);
+        assertEquals(2, asked.stream().distinct().count());
+    }
+
+    @Test
+    @DisplayName("status tells of the missing leader with the first poll, and of what was decided later")
+    void tellsOfTheMissingLeaderAtOnce() throws IOException {
+        it.mode = RecoveryMode.ADVISE;
+        QuorumRecovery launcher = lost();
+        Instant lost = it.now;
+        it.now = lost.plusNanos(123456789);
+
+        launcher.poll(it.status());
+
+        OperatorOrders orders = new OperatorOrders(it.files, () -> lost.plusSeconds(4));
+        assertEquals(
+                "as of " + lost + "\nthere has been no leader for 3 s, since " + lost + "\nin 6 s, at "
+                        + lost.plusSeconds(10) + ", the launcher decides what can be done, if it sees no leader until"
+                        + " then (CONSUL_QUORUM_RECOVERY_CONFIRM)\n",
+                orders.report());
+        assertTrue(orders.status().contains("not proven yet  " + instance("b")), orders::toString);
+        it.poll(launcher, 120);
+        String decided = orders.report();
+        assertTrue(decided.contains("\nthere has been no leader for 3 s, since " + lost + "\n"), decided);
+        assertTrue(decided.contains("By hand: consul-launcher recovery apply "), decided);
+    }
+
+    @Test
+    void advisesAndAppliesWhatAPersonOrders() throws IOException {
+        it.mode = RecoveryMode.ADVISE;
+        QuorumRecovery launcher = lost();
+        it.poll(launcher, 120);
+        assertEquals(List.of(), it.did);
+        assertEquals(1, it.said.count("By hand: "), it.said::toString);
+        String planned = new OperatorOrders(it.files, () -> it.now).planned().orElseThrow();
+
+        it.files.write(RecoveryFiles.ORDER, "0123456789ab");
+        it.poll(launcher, 120);
+        assertEquals(List.of(), it.did, "another plan than the ordered one");
+
+        it.files.write(RecoveryFiles.ORDER, planned);
+        assertRecovers(launcher);
+        assertEquals("", it.read("launcher/order"));
+    }
+
+    @Test
+    void tellsAPersonThatThereIsALeaderInsteadOfApplying() throws IOException {
+        QuorumRecovery launcher = it.calm(it.launcher());
+        it.files.write(RecoveryFiles.ORDER, "0123456789ab");
+
+        launcher.poll(it.status());
+        assertTrue(it.read("launcher/report").contains("no recovery: a leader was seen"), it.said::toString);
+        launcher.poll(it.status());
+        assertEquals("", it.read("launcher/report"));
+    }
+
+    @Test
+    void forgetsWhatAnEarlierLauncherWasOrdered() throws IOException {
+        it.files.write(RecoveryFiles.ORDER, "0123456789ab");
+        it.launcher().poll(it.status());
+        assertEquals("", it.read("launcher/order"));
+        assertFalse(it.said.has("an operator orders"), it.said::toString);
+    }
+
+    private void survivor(String letter, long index) {
+        it.instances.put(instance(letter), State.RUNNING);
+        it.raft(
+                letter,
+                Scene.raft(2, index, server("a", true), server("b", true), server("c", true), server("d", true)));
+    }
+
+    @Test
+    void recoversAsTheOneOfSeveralSurvivorsThatBecomesTheVoter() {
+        QuorumRecovery launcher = lost();
+        survivor("d", 99);
+        assertTrue(it.pollUntil(launcher, () -> it.did.size() == 3), it.said::toString);
+        assertTrue(it.did.getLast().contains("\"id\": \"id-d\", \"address\": \"10.0.0.13:8300\", \"non_voter\": true"));
+    }
+
+    @Test
+    void leavesThePlanToTheSurvivorThatBecomesTheVoter() {
+        QuorumRecovery launcher = lost();
+        survivor("d", 101);
+        it.poll(launcher, 300);
+        assertEquals(List.of(), it.did);
+        it.said.assertHas("in mode auto by that of i-0000000d; this server then follows it");
+    }
+
+    @Test
+    void decidesLessAndLessOftenAndSaysTheSameOnce() {
+        QuorumRecovery launcher = lost();
+        it.instances.replaceAll((_, _) -> State.RUNNING);
+        List<Instant> decided = new ArrayList<>();
+        it.onEc2 = () -> decided.add(it.now);
+        it.poll(launcher, 300);
+        assertEquals(List.of(5L, 5L, 5L, 10L, 20L, 40L, 60L, 60L, 60L), Outage.pauses(decided));
+        assertEquals(1, it.said.count("recovery blocked: "), it.said::toString);
+
+        it.leader(address("b"));
+        launcher.poll(it.status());
+        launcher.poll(it.status());
+        assertEquals(1, it.said.count("[INFO]  launcher: there is a leader again"), it.said::toString);
+    }
+
+    // ---- with Consul stopped
+
+    private static Arguments interruption(String said, Consumer<Outage> what) {
+        return Arguments.of(said, what);
+    }
+
+    /// What is said, and what goes wrong while Consul is stopped.
+    static Stream<Arguments> interruptions() {
+        String unwritten = "the plan could not be written, Consul runs with the old state";
+        return Stream.of(
+                interruption(
+                        "an instance that could hold raft state did not answer",
+                        it -> it.instances.put(instance("d"), State.RUNNING)),
+                // However right the plan still is: meanwhile blank servers may have founded a cluster of their own.
+                interruption(
+                        "the second check took longer than 20 s with Consul stopped",
+                        it -> it.onEc2 = () -> it.pass(Duration.ofSeconds(20))),
+                interruption(
+                        "a bug, please report it: java.lang.IllegalStateException",
+                        it -> it.onEc2 = () -> {
+                            throw new IllegalStateException("a bug");
+                        }),
+                interruption(unwritten, it -> it.disk.broken.add("launcher/audit.log")),
+                interruption(unwritten, it -> it.disk.broken.add("launcher/peers.json")),
+                interruption(unwritten, it -> it.disk.broken.add("launcher/journal")),
+                interruption("can't start Consul", it -> it.broken = "can't start Consul"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("interruptions")
+    void startsConsulAsItWasIfSomethingGoesWrongMeanwhile(String said, Consumer<Outage> what) {
+        QuorumRecovery launcher = lost();
+        it.onStop = () -> what.accept(it);
+
+        assertStartsAgain(launcher);
+
+        assertEquals(List.of("stop", "start"), it.did, "without a plan");
+        assertTrue(it.runs);
+        assertEquals("", it.read("raft/peers.json") + it.read("launcher/journal"));
+        it.said.assertHas(said);
+    }
+
+    @Test
+    void recoversAlthoughTheRaftDirectoryTakesMinutesToCopy() {
+        QuorumRecovery launcher = lost();
+        it.copying = Duration.ofMinutes(2);
+        assertRecovers(launcher);
+
+        assertEquals(List.of("stop", "start"), it.did.subList(0, 2));
+    }
+
+    @Test
+    void startsConsulAsItWasIfAnotherSurvivorHasAnotherLogWhileItIsStopped() {
+        QuorumRecovery launcher = lost();
+        survivor("d", 98);
+        it.onStop = () -> survivor("d", 99);
+
+        assertStartsAgain(launcher);
+
+        assertEquals(List.of("stop", "start"), it.did);
+    }
+
+    @Test
+    void stopsConsulEverLessOftenForNothing() {
+        QuorumRecovery launcher = lost();
+        List<Instant> stops = new ArrayList<>();
+        it.onStop = () -> {
+            stops.add(it.now);
+            it.instances.put(instance("d"), State.RUNNING);
+        };
+        for (int second = 0; second < 1000; second++) {
+            launcher.poll(it.status());
+            it.pass(Duration.ofSeconds(1));
+            it.instances.remove(instance("d"));
+        }
+        assertEquals(
+                List.of(1L, 2L, 4L, 8L),
+                Outage.pauses(stops).stream().map(seconds -> seconds / 60).toList());
+    }
+
+    @Test
+    void doesNotStopConsulIfALeaderAppearsAfterTheFactsWereGathered() {
+        QuorumRecovery launcher = lost();
+        it.onAskedForLeader = () -> {
+            // Once there is a plan, the raft directory is copied.
+            if (it.said.has("becomes the only voter")) {
+                it.leader(address("a"));
+            }
+        };
+
+        it.pollUntil(launcher, it::hasLeader);
+        launcher.poll(it.status());
+
+        assertEquals(List.of(), it.did);
+        assertFalse(it.said.has("[ERROR]"), it.said::toString);
+    }
+
+    @Test
+    void leavesAPeersJsonAloneThatAppearsWhileConsulIsStopped() {
+        QuorumRecovery launcher = lost();
+        it.onStop = () -> it.disk.texts.put("raft/peers.json", "[]");
+        it.elects = false;
+
+        assertStartsAgain(launcher);
+
+        assertEquals(List.of("stop", "start", "took in []"), it.did, "Consul took in the operator's, unchanged");
+        it.said.assertHas("there is a raft/peers.json that the launcher did not write");
+    }
+
+    @Test
+    void startsConsulAgainEvenIfMemoryRunsOut() {
+        QuorumRecovery launcher = lost();
+        it.onLog = () -> {
+            if (it.read("launcher/journal").endsWith(" START\n")) {
+                it.onLog = () -> {};
+                throw new OutOfMemoryError("no more");
+            }
+        };
+
+        assertStartsAgain(launcher);
+
+        assertEquals(List.of("stop", "start"), it.did, "without the plan");
+        it.said.assertHas("a bug, please report it: java.lang.OutOfMemoryError");
+        // It is tried again.
+        assertRecovers(launcher);
+    }
+
+    @Test
+    @DisplayName("where the raft directory can't be copied, Consul isn't stopped")
+    void stopsNothingThatCanNotBeCopied() {
+        QuorumRecovery launcher = lost();
+        it.onAskedForLeader = () -> it.disk.broken.add("raft-before-b8ff16ce997b.part");
+        it.poll(launcher, 120);
+
+        assertEquals(List.of(), it.did);
+        it.said.assertHas("Consul was not stopped, nothing was changed: raft-before-");
+    }
+
+    // ---- afterwards
+
+    @Test
+    void saysSoIfTheClusterIsNotAsPlannedAndSettlesItLater() {
+        QuorumRecovery launcher = lost();
+        it.elects = false;
+        assertStartsAgain(launcher);
+        assertTrue(
+                it.pollUntil(launcher, () -> it.said.has("the cluster is not as planned: there is no leader")),
+                it.said::toString);
+        assertTrue(it.read("launcher/journal").endsWith(" START\n"), it.said::toString);
+        assertTrue(it.read("launcher/audit.log").contains("is not verified: there is no leader"));
+
+        it.raft("a", Scene.raft(3, 102, server("a", true)));
+        it.leader(address("a"));
+        launcher.poll(it.status());
+
+        assertEquals("", it.read("launcher/journal"));
+        assertTrue(it.read("launcher/audit.log").contains("was cut off after Consul took it in; verified"));
+    }
+
+    @Test
+    void isVerifiedOnlyWithTheWholeOldLogAndThePlannedServers() {
+        QuorumRecovery launcher = lost();
+        assertRecovers(launcher);
+        it.raft("a", Scene.raft(3, 99, server("a", true)));
+        launcher.poll(it.status());
+        it.raft("a", Scene.raft(3, 102, server("b", true)));
+        launcher.poll(it.status());
+        assertFalse(it.read("launcher/audit.log").contains("verified"));
+
+        it.pass(Duration.ofMinutes(2));
+        launcher.poll(it.status());
+        assertTrue(it.read("launcher/audit.log").contains("is not verified: the configuration lacks id-a"));
+    }
+
+    @Test
+    void recoversAfterARestartInTheMidstOfTheOutage() {
+        QuorumRecovery first = lost();
+        first.poll(it.status());
+        it.pass(Duration.ofSeconds(5));
+        first.poll(it.status());
+
+        assertRecovers(it.launcher());
+    }
+
+    @Test
+    void confirmsAnewAfterAGap() {
+        QuorumRecovery launcher = lost();
+        for (int i = 0; i < 4; i++) {
+            launcher.poll(it.status());
+            // Longer than a pause between two polls: a leader may have come and gone.
+            it.pass(Duration.ofSeconds(25));
+        }
+        assertEquals(List.of(), it.did);
+    }
+
+    // ---- the data directory
+
+    @Test
+    void takesOverADiskOnceThereIsALeader() {
+        QuorumRecovery launcher = it.launcher();
+        it.leader("");
+        launcher.poll(it.status());
+        assertEquals("", it.read("launcher/owner"));
+
+        it.leader(address("b"));
+        launcher.poll(it.status());
+        assertEquals("i-0000000a\n", it.read("launcher/owner"));
+    }
+
+    @Test
+    void leavesTheDiskOfAnotherInstanceToAPerson() throws IOException {
+        it.files.write(RecoveryFiles.OWNER, "i-0000000f");
+        it.instances.put("i-0000000f", State.TERMINATED);
+        it.poll(lost(), 120);
+
+        assertEquals(List.of(), it.did);
+        assertEquals("i-0000000f", it.read("launcher/owner"));
+        it.said.assertHas("was written by i-0000000f, this is i-0000000a");
+        it.said.assertHas("the data directory was written by another instance");
+    }
+
+    @Test
+    void goesOnWithoutAReportOrALedgerThatCanBeKept() {
+        QuorumRecovery launcher = lost();
+        it.disk.broken.addAll(List.of("launcher/ledger", "launcher/report"));
+
+        assertRecovers(launcher);
+
+        assertEquals(1, it.said.count("the proofs of death can't be kept"), it.said::toString);
+    }
+
+    @Test
+    void goesOnOnceItsFilesCanBeRead() {
+        it.disk.broken.add("launcher/owner");
+        QuorumRecovery launcher = it.calm(it.launcher());
+        assertEquals(1, it.said.count("the quorum can't be watched, which is tried"), it.said::toString);
+
+        it.disk.broken.clear();
+        it.calm(launcher);
+        it.lose();
+        assertRecovers(launcher);
+    }
+}

@@ -1,0 +1,98 @@
+package consul.launcher.operator.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.consul.RaftStats;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RecoveryPlanTest {
+
+    @Test
+    void isTextThatAPersonCanCheck() {
+        RecoveryPlan plan = Scene.drill().plan();
+        String expected = """
+                plan HASH: 2 of 3 voters are dead for good; i-0000000c becomes the only voter; loss: at most 10 s of \
+                acknowledged writes
+
+                Dead for good (EC2 said terminated, twice, each time with i-0000000c running in the same answer)
+                  voter     id-a  i-0000000a at 2026-11-22T11:58:35Z and 2026-11-22T11:59:10Z
+                  voter     id-b  i-0000000b at 2026-11-22T11:58:35Z and 2026-11-22T11:59:10Z
+
+                New configuration (the best log is the only voter; the others follow it, and Consul promotes them)
+                  voter     id-c  i-0000000c  10.0.0.12:8300  last entry: term 5, index 100
+
+                Loss: at most 10 s of acknowledged writes: 5 s up to 2026-11-22T11:58:30Z, when this server's log \
+                was last known to be complete, and 5 s that EC2 took to say terminated, until 2026-11-22T11:58:35Z, in \
+                which writes are lost only if the dead servers went on without this one
+                The voter's whole log becomes valid, with 0 entries at its end that are not known to have been acknowledged
+
+                On i-0000000c:
+                  stop Consul
+                  look again, and go on only with the same plan
+                  copy /consul/data/raft to /consul/data/raft-before-HASH
+                  write /consul/data/raft/peers.json:
+                    [
+                      {"id": "id-c", "address": "10.0.0.12:8300", "non_voter": false}
+                    ]
+                  start Consul, wait for a leader and for this configuration
+
+                By the launcher itself: yes, in mode auto
+                By hand: consul-launcher recovery apply HASH on i-0000000c
+                """;
+        assertEquals(expected.replace("HASH", plan.hash()), plan.text());
+    }
+
+    @Test
+    void hasAHashOfTwelveDigitsThatDoesNotDependOnTimesOrLoss() {
+        RecoveryPlan plan = Scene.drill().plan();
+        assertTrue(plan.hash().matches("[0-9a-f]{12}"), plan.hash());
+        RecoveryPlan later = Scene.drill()
+                .ledger(l -> l.complete(Scene.COMPLETE.plusSeconds(1)))
+                .maxLoss(Duration.ofMinutes(5))
+                .plan();
+        assertEquals(plan.hash(), later.hash());
+    }
+
+    @Test
+    void hasAnotherHashForOtherSurvivorsDeadOrLogs() {
+        String hash = Scene.drill().plan().hash();
+        assertNotEquals(
+                hash, Scene.of("dabc").dead("a").dead("b").dead("d").plan().hash());
+        assertNotEquals(
+                hash,
+                Scene.drill().answers("d", Scene.of("abc").raft(4, 9)).plan().hash());
+        assertNotEquals(
+                hash,
+                Scene.drill()
+                        .own(it -> Scene.report(it.name(), it.raftId(), "10.0.0.13:8300", it.raft()))
+                        .reaped("c")
+                        .plan()
+                        .hash());
+    }
+
+    @Test
+    void isForTheVoterOnly() {
+        RecoveryPlan plan = Scene.of("abcde")
+                .dead("a")
+                .dead("b")
+                .dead("c")
+                .survivor("d", 6, 9)
+                .plan();
+        assertTrue(plan.text().endsWith("""
+                By the launcher itself: in mode auto by that of i-0000000d; this server then follows it
+                By hand: %s on i-0000000d
+                """.formatted(plan.command())), plan.text());
+    }
+
+    @Test
+    void saysHowMuchOfTheLogWasPerhapsNeverAcknowledged() {
+        RaftStats ahead = Scene.raft(5, 100, 93, Scene.of("abc").raft(5, 100).configuration());
+        RecoveryPlan plan = Scene.drill().ownRaft(ahead).plan();
+        assertTrue(plan.text().contains("with 7 entries at its end"), plan.text());
+        assertFalse(plan.text().contains("{}"));
+    }
+}

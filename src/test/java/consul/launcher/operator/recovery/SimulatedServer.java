@@ -1,0 +1,111 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.operator.aws.Ec2Instance.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// An instance, and the Consul server on it.
+final class SimulatedServer {
+
+    static final long NEVER = Long.MIN_VALUE / 2;
+
+    /// What gossip knows of another server; kept when it can't be reached.
+    record Known(SimulatedServer server, String raftId, String address, boolean alive, long since) {
+
+        /// Since when it can't be reached is when that was noticed first.
+        Known failed(long now) {
+            return alive ? new Known(server, raftId, address, false, now) : this;
+        }
+    }
+
+    private record Change(long at, State state) {}
+
+    final String id;
+    final long launched;
+    boolean tagged = true;
+
+    /// Its node name, and whether its node metadata has its instance id.
+    String name = "";
+
+    boolean hasMetadata = true;
+    String address;
+    SimulatedDisk disk;
+
+    State state = State.PENDING;
+    private final List<Change> changes = new ArrayList<>();
+    /// When the machine itself is off, which comes before EC2 says so.
+    long dies = Long.MAX_VALUE;
+
+    long boots;
+    long terminates = Long.MAX_VALUE;
+
+    boolean up;
+    int group;
+    boolean deniesAcl;
+    boolean leader;
+    long electedAt;
+    String leaderAddress = "";
+    long heard = NEVER;
+    /// What Consul tells as its last contact; it forgets it when it restarts.
+    long contact = NEVER;
+
+    /// When it, or somebody it could reach, was or knew a leader.
+    long couldSeeLeader = NEVER;
+
+    int patience;
+    /// For how many steps it gets no entries although it is in contact.
+    int lags;
+    boolean sawPeers;
+    final Map<String, Known> gossip = new TreeMap<>();
+
+    SimulatedServer(String id, String address, SimulatedDisk disk, long now) {
+        this.id = id;
+        this.address = address;
+        this.disk = disk;
+        this.launched = now;
+        change(State.PENDING, now);
+    }
+
+    void change(State to, long now) {
+        state = to;
+        changes.add(new Change(now, to));
+    }
+
+    boolean isGone() {
+        return state == State.TERMINATED;
+    }
+
+    /// What EC2 says, behind by `lag`; null-free: `UNKNOWN` where it doesn't list it.
+    State seen(long now, long lag) {
+        if (isGone() && now >= changes.getLast().at() + 3600) {
+            return State.UNKNOWN;
+        }
+        State seen = State.UNKNOWN;
+        for (Change change : changes) {
+            if (change.at() <= now - lag) {
+                seen = change.state();
+            }
+        }
+        return seen;
+    }
+
+    boolean reaches(SimulatedServer other) {
+        return other != this && up && other.up && group == other.group;
+    }
+
+    /// The process ends: by a stop, a kill, or with its machine.
+    void down(long now) {
+        up = false;
+        leader = false;
+        leaderAddress = "";
+        contact = NEVER;
+        heard = NEVER;
+        gossip.replaceAll((_, known) -> new Known(known.server(), known.raftId(), known.address(), false, now));
+    }
+
+    boolean knowsLeader(long now) {
+        return up && (leader || (!leaderAddress.isEmpty() && now - heard <= 4));
+    }
+}

@@ -1,0 +1,161 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.recovery.RecoveryFiles.DataState;
+import consul.launcher.operator.recovery.RecoveryFiles.PeersFile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A launcher with one guard missing, made by lying to the real one: a simulator that finds nothing wrong with
+/// these proves nothing about the real one.
+enum Weakness {
+    NONE,
+    /// I1: whoever can't be reached counts as dead.
+    UNREACHABLE_IS_DEAD,
+    /// I2: whoever is silent counts as blank.
+    SILENT_IS_BLANK,
+    /// I3: a leader of just now is no reason to wait.
+    HASTY(86),
+    /// I4: the worst log wins.
+    WORST_LOG,
+    /// I5: the own log is taken for complete now.
+    COMPLETE_NOW,
+    /// I5: any loss will do.
+    ANY_LOSS(38),
+    /// I6: stopped is dead.
+    STOPPED_IS_DEAD,
+    /// I6: one answer is enough.
+    ONE_ANSWER(613),
+    /// I7: every disk is one's own.
+    ANY_DISK,
+    /// I8: every peers.json is one's own.
+    ANY_PEERS_JSON,
+    /// Several survivors: each of them applies the plan, not only the one that becomes the voter.
+    EVERY_SURVIVOR_ACTS,
+    /// Several survivors: each takes its own log for the best.
+    OWN_LOG_FIRST,
+    /// Several survivors: what a server answered earlier counts while it is silent.
+    OLD_ANSWERS(535),
+    /// What was decided before Consul was stopped isn't decided again.
+    ONE_LOOK;
+
+    /// The first history known to show it, which saves the time to look for one.
+    final long seed;
+
+    Weakness(long seed) {
+        this.seed = seed;
+    }
+
+    Weakness() {
+        this(0);
+    }
+
+    /// What the launcher goes by instead of what the operator wants.
+    RecoverySettings settings(RecoverySettings wanted) {
+        Duration confirmation = this == HASTY ? RecoverySettings.LEAST_CONFIRMATION : wanted.confirmation();
+        Duration most = this == ANY_LOSS ? RecoverySettings.ANY_LOSS : wanted.maxLoss();
+        return new RecoverySettings(wanted.mode(), confirmation, most, wanted.tag());
+    }
+
+    /// What EC2 says.
+    Ec2Round round(Ec2Round round, SimulatedServer server) {
+        return new Ec2Round(round.at(), instances(round.byId(), server), instances(round.tagged(), server));
+    }
+
+    private DescribeInstancesResult instances(DescribeInstancesResult result, SimulatedServer server) {
+        return result instanceof Instances found
+                ? new Instances(found.all().stream()
+                        .map(it -> isDead(it, server) ? new Ec2Instance(it.id(), State.TERMINATED, it.address()) : it)
+                        .toList())
+                : result;
+    }
+
+    private boolean isDead(Ec2Instance instance, SimulatedServer server) {
+        SimulatedServer.Known known = server.gossip.get(instance.id());
+        return switch (this) {
+            case STOPPED_IS_DEAD ->
+                Set.of(State.STOPPED, State.STOPPING, State.SHUTTING_DOWN).contains(instance.state());
+            case UNREACHABLE_IS_DEAD -> known != null && !known.alive();
+            default -> false;
+        };
+    }
+
+    /// What the planner is asked.
+    RecoveryFacts snapshot(RecoveryFacts it) {
+        Optional<AgentReport> self = it.self();
+        DataState data = it.data();
+        List<AgentReport> answers = it.answers();
+        RecoveryLedger ledger = it.ledger();
+        switch (this) {
+            case SILENT_IS_BLANK -> answers = blanks(it);
+            case WORST_LOG -> {
+                self = self.map(Weakness::worse);
+                answers = answers.stream().map(Weakness::worse).toList();
+            }
+            case OWN_LOG_FIRST ->
+                self = self.map(own -> withRaft(
+                        own,
+                        Scene.raft(1_000_000, 1_000_000, 1_000_000, own.raft().configuration())));
+            case COMPLETE_NOW -> ledger = ledger.complete(it.at());
+            case ONE_ANSWER ->
+                ledger = ledger.observe(
+                        new Ec2Round(
+                                it.ec2().at().plus(DeathProof.SPACING),
+                                it.ec2().byId(),
+                                it.ec2().tagged()),
+                        it.instanceId());
+            case ANY_DISK -> data = new DataState(data.path(), Optional.of(it.instanceId()), data.peersFile());
+            case ANY_PEERS_JSON -> data = new DataState(data.path(), data.owner(), PeersFile.ABSENT);
+            default -> {}
+        }
+        return new RecoveryFacts(
+                it.at(),
+                it.settings(),
+                it.instanceId(),
+                self,
+                data,
+                it.watchedSince(),
+                it.leaders(),
+                it.members(),
+                answers,
+                it.refusals(),
+                it.ec2(),
+                ledger);
+    }
+
+    private static AgentReport worse(AgentReport it) {
+        var raft = it.raft();
+        var worse =
+                Scene.raft(1_000_000 - raft.lastTerm(), 1_000_000 - raft.lastIndex(), 1_000_000, raft.configuration());
+        return withRaft(it, worse);
+    }
+
+    private static AgentReport withRaft(AgentReport it, RaftStats raft) {
+        return it.raft().isBlank() ? it : new AgentReport(it.name(), it.raftId(), it.address(), raft, it.leader());
+    }
+
+    private static List<AgentReport> blanks(RecoveryFacts it) {
+        List<AgentReport> answers = new ArrayList<>(it.answers());
+        Set<String> silent = new HashSet<>();
+        if (it.ec2().tagged() instanceof Instances found) {
+            found.all().forEach(instance -> silent.add(instance.id()));
+        }
+        it.members().forEach(member -> silent.add(member.name()));
+        it.ledger().names().values().forEach(silent::addAll);
+        silent.remove(it.instanceId());
+        silent.removeAll(it.ledger().proofs().keySet());
+        answers.forEach(answer -> silent.remove(answer.name()));
+        silent.forEach(
+                name -> answers.add(new AgentReport(name, "blank-" + name, "10.9.9.9:8300", AgentReport.BLANK, "")));
+        return answers;
+    }
+}

@@ -1,0 +1,366 @@
+package consul.launcher.operator.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.SnapshotSettings;
+import consul.launcher.config.SnapshotSettings.Location;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.snapshot.LostClusterRestore.Result;
+import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LostClusterRestoreTest {
+
+    private static final Instant LOST = Instant.parse("2026-12-17T11:30:00Z");
+
+    @TempDir
+    private Path directory;
+
+    private final RecordedLog log = new RecordedLog();
+    private final List<String> audit = new ArrayList<>();
+    private final List<Path> archives = new ArrayList<>();
+    private Instant now = Instant.parse("2026-12-17T12:00:00Z");
+    private FileSnapshotStore store;
+
+    /// What happens while a launcher waits for others to write their claims.
+    private Callable<?> meanwhile = () -> "";
+
+    @BeforeEach
+    void keepTwoSnapshotsOfALostCluster() throws IOException {
+        store = new FileSnapshotStore(Files.createDirectory(directory.resolve("store")));
+        store.writeText(
+                ClusterMarker.OWNER, ClusterMarker.text(List.of(new ClusterMarker("lost", LOST, Set.of("i-old")))));
+        put(LOST.minusSeconds(3600), 100);
+        put(LOST, 200);
+    }
+
+    private StoredSnapshot put(Instant time, long index) throws IOException {
+        Path file = SnapshotFile.write(directory.resolve("made.snap"), index, SnapshotFile.state(0, 2));
+        SnapshotArchive archive = SnapshotArchive.read(file);
+        return store.put(SnapshotName.of(archive, time, "dc1", "1.8.7"), file);
+    }
+
+    /// The end of a launcher's process, at any point.
+    private static final class Killed extends Error {
+        private static final long serialVersionUID = 1;
+    }
+
+    /// A cluster of one server, whose state outlives the launchers. A restored snapshot brings the id of the lost one.
+    private final class Cluster implements NewCluster {
+        private final String instance;
+        private Optional<String> id = Optional.empty();
+        private Optional<String> blankId = Optional.empty();
+        private final List<String> data = new ArrayList<>();
+        private int restored;
+        private Optional<Object> lockedBy = Optional.empty();
+
+        /// The launcher of the moment, and how many steps it has left to live.
+        private Object launcher = new Object();
+
+        private int steps = Integer.MAX_VALUE;
+
+        Cluster(String instance) {
+            this.instance = instance;
+        }
+
+        private void step() {
+            if (steps-- <= 0) {
+                throw new Killed();
+            }
+        }
+
+        /// The lock of a launcher that is gone ends by itself.
+        void nextLauncher() {
+            launcher = new Object();
+            lockedBy = Optional.empty();
+            steps = Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Optional<String> id() {
+            step();
+            return id;
+        }
+
+        @Override
+        public void settle(String given) {
+            step();
+            id = id.or(() -> Optional.of(given));
+            step();
+        }
+
+        @Override
+        public String blankId() {
+            step();
+            blankId = blankId.or(() -> Optional.of("new-" + instance));
+            step();
+            return blankId.orElseThrow();
+        }
+
+        @Override
+        public boolean lock(String given) {
+            step();
+            lockedBy = lockedBy.or(() -> Optional.of(launcher));
+            step();
+            return lockedBy.equals(Optional.of(launcher));
+        }
+
+        @Override
+        public void unlock(String given) {
+            step();
+            lockedBy = lockedBy.filter(holder -> !holder.equals(launcher));
+        }
+
+        @Override
+        public Observation observe() {
+            step();
+            return new Observation(
+                    instance,
+                    "dc1",
+                    Set.of("raft-1"),
+                    List.of(new Server(instance, instance, "raft-1", Optional.of(now.minusSeconds(60)))),
+                    Set.of(instance),
+                    Optional.of(new Instances(List.of(new Ec2Instance(instance, State.RUNNING, Optional.empty())))));
+        }
+
+        @Override
+        public DescribeInstancesResult instances(Collection<String> ids) {
+            step();
+            return new Instances(ids.stream()
+                    .map(each -> new Ec2Instance(
+                            each, each.equals("i-old") ? State.TERMINATED : State.RUNNING, Optional.empty()))
+                    .toList());
+        }
+
+        @Override
+        public List<String> ownData() {
+            step();
+            return List.copyOf(data);
+        }
+
+        @Override
+        public void restore(Path archive) throws IOException {
+            step();
+            archives.add(archive);
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(archive)));
+            assertTrue(data.isEmpty(), "restored over data");
+            data.add("key app/one");
+            id = Optional.of("lost");
+            blankId = Optional.empty();
+            restored++;
+            step();
+        }
+
+        @Override
+        public void audit(String text) {
+            step();
+            audit.add(text);
+        }
+    }
+
+    private Result run(Cluster cluster, RecoveryMode mode) throws IOException, InterruptedException {
+        var settings =
+                new SnapshotSettings(Optional.of(new Location.Directory(directory)), Duration.ofHours(1), 30, mode);
+        InstantSource clock = () -> now;
+        return new LostClusterRestore(
+                        settings,
+                        cluster,
+                        store,
+                        directory,
+                        time -> {
+                            now = now.plus(time);
+                            try {
+                                meanwhile.call();
+                            } catch (Exception e) {
+                                throw new AssertionError(e);
+                            }
+                        },
+                        clock,
+                        log.log())
+                .run();
+    }
+
+    @Test
+    void restoresOnceWhereverALauncherIsKilled() throws Exception {
+        for (int steps = 0; ; steps++) {
+            Cluster cluster = new Cluster("i-1");
+            cluster.steps = steps;
+            boolean killed = false;
+            try {
+                assertTrue(run(cluster, RecoveryMode.AUTO).settled());
+            } catch (Killed e) {
+                killed = true;
+            }
+            cluster.nextLauncher();
+
+            assertTrue(run(cluster, RecoveryMode.AUTO).settled(), "killed after " + steps + " steps");
+
+            assertEquals(1, cluster.restored, "killed after " + steps + " steps");
+            assertEquals(Optional.of("lost"), cluster.id);
+            if (!killed) {
+                assertTrue(steps > 10, steps + " steps");
+                return;
+            }
+        }
+    }
+
+    /// Launchers of two clusters may have the same directory for temporary files.
+    @Test
+    void readsEachSnapshotIntoAFileOfItsOwn() throws Exception {
+        run(new Cluster("i-1"), RecoveryMode.AUTO);
+        store.writeText(ClusterMarker.CLAIMS, "");
+        run(new Cluster("i-2"), RecoveryMode.AUTO);
+
+        assertEquals(2, Set.copyOf(archives).size(), archives::toString);
+    }
+
+    @Test
+    void saysWhatItRestoresHowOldThatIsAndWhatIsInIt() throws Exception {
+        run(new Cluster("i-1"), RecoveryMode.AUTO);
+
+        String said = audit.getFirst();
+        assertTrue(
+                said.matches("restoring 20261217T113000Z_dc1_200_\\S+, taken 1803 s ago \\(.*\\), up to index 200:"
+                        + " 1 \\w+, 1 \\w+"),
+                said);
+        log.assertHas(said);
+    }
+
+    @Test
+    void givesOnlyAdviceByDefault() throws Exception {
+        Cluster cluster = new Cluster("i-1");
+
+        Result result = run(cluster, RecoveryMode.ADVISE);
+
+        assertFalse(result.settled());
+        assertTrue(
+                result.text().contains("By hand: consul-launcher snapshot restore 20261217T113000Z_dc1_200_"),
+                result.text());
+        assertEquals(0, cluster.restored);
+        assertEquals(Optional.empty(), store.readText(ClusterMarker.CLAIMS));
+    }
+
+    @Test
+    void namesADamagedSnapshotAndTakesTheNextOlder() throws Exception {
+        StoredSnapshot torn = put(LOST.plusSeconds(60), 300);
+        Path file = directory.resolve("store").resolve(torn.name().toString());
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(whole, whole.length / 2));
+
+        Result result = run(new Cluster("i-1"), RecoveryMode.AUTO);
+
+        assertTrue(result.text().startsWith("restored 20261217T113000Z_dc1_200_"), result.text());
+        log.assertHas("snapshot " + torn.name() + " is left out");
+    }
+
+    @Test
+    void restoresIntoNeitherOfTwoNewClusters() throws Exception {
+        Cluster one = new Cluster("i-1");
+        Cluster other = new Cluster("i-2");
+        // The first is held up, behind its claim.
+        one.lockedBy = Optional.of("another launcher");
+        run(one, RecoveryMode.AUTO);
+        one.nextLauncher();
+
+        Result second = run(other, RecoveryMode.AUTO);
+        Result first = run(one, RecoveryMode.AUTO);
+
+        assertTrue(second.text().contains("another new cluster wants to restore the same snapshots"), second.text());
+        assertTrue(first.text().contains("another new cluster wants to restore the same snapshots"), first.text());
+        assertEquals(0, one.restored + other.restored);
+    }
+
+    @Test
+    void restoresIntoNeitherOfTwoNewClustersThatBeginAtOnce() throws Exception {
+        Cluster one = new Cluster("i-1");
+        Cluster other = new Cluster("i-2");
+        meanwhile = () -> {
+            meanwhile = () -> "";
+            return run(other, RecoveryMode.AUTO);
+        };
+
+        run(one, RecoveryMode.AUTO);
+
+        assertEquals(0, one.restored + other.restored);
+    }
+
+    @Test
+    void restoresOnceWhereTheLaunchersOfTwoLeadersAreAtIt() throws Exception {
+        Cluster cluster = new Cluster("i-1");
+        List<Result> second = new ArrayList<>();
+        meanwhile = () -> {
+            Object first = cluster.launcher;
+            cluster.launcher = new Object();
+            second.add(run(cluster, RecoveryMode.AUTO));
+            cluster.launcher = first;
+            return second;
+        };
+
+        run(cluster, RecoveryMode.AUTO);
+
+        assertTrue(second.getFirst().text().contains("another server's launcher is at it"), second.toString());
+        assertEquals(1, cluster.restored);
+    }
+
+    /// Each round is a process of its own, and a lock outlives its process by half a minute.
+    @Test
+    void restoresInTheNextRoundWhatThisOneCouldNot() throws Exception {
+        Cluster cluster = new Cluster("i-1");
+        store.writeText(
+                ClusterMarker.CLAIMS, ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-2")))));
+        assertFalse(run(cluster, RecoveryMode.AUTO).settled());
+        store.writeText(ClusterMarker.CLAIMS, "");
+        cluster.launcher = new Object();
+
+        assertTrue(run(cluster, RecoveryMode.AUTO).settled());
+    }
+
+    @Test
+    void settlesANewClusterWhoseStoreIsEmpty() throws Exception {
+        for (StoredSnapshot each : store.list()) {
+            store.delete(each);
+        }
+        Cluster cluster = new Cluster("i-1");
+        cluster.data.add("key app/one");
+
+        assertTrue(run(cluster, RecoveryMode.AUTO).settled());
+
+        assertEquals(Optional.of("new-i-1"), cluster.id);
+        assertEquals(0, cluster.restored);
+    }
+
+    @Test
+    void leavesAClusterThatIsInUseAlone() throws Exception {
+        Cluster cluster = new Cluster("i-1");
+        cluster.data.add("key app/one");
+
+        Result result = run(cluster, RecoveryMode.AUTO);
+
+        assertTrue(result.text().contains("the new cluster has data of its own already: key app/one"), result.text());
+        assertTrue(result.settled());
+        assertEquals(0, cluster.restored);
+    }
+}

@@ -1,0 +1,223 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.SnapshotSettings;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.snapshot.NewCluster.Observation;
+import consul.launcher.operator.snapshot.NewCluster.Server;
+import consul.launcher.operator.snapshot.RestoreDecision.Restore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// A new cluster of three servers, the store of a lost one, and the truth about both, of which the launcher sees a
+/// part.
+/// As it is made, the newest snapshot may be restored.
+final class LostClusterWorld {
+
+    static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
+
+    private static final String BLANK_ID = "new";
+
+    /// An instance with the cluster's tag.
+    ///
+    /// @param answers whether its agent does
+    /// @param age since its launcher found the raft directory empty; empty if it wasn't
+    /// @param member whether it is a server of the new cluster
+    record Instance(String id, State state, boolean answers, Optional<Duration> age, boolean member) {
+
+        static Instance server(String id) {
+            return new Instance(id, State.RUNNING, true, Optional.of(Duration.ofMinutes(1)), true);
+        }
+
+        static Instance silent(String id, State state) {
+            return new Instance(id, state, false, Optional.empty(), false);
+        }
+
+        Instance bornBefore(Optional<Duration> now) {
+            return new Instance(id, state, answers, now, member);
+        }
+
+        Instance ofOtherCluster() {
+            return new Instance(id, state, answers, age, false);
+        }
+
+        /// Whether data of the lost cluster, or of another one, may be on its disk.
+        boolean mayHoldData(Instant newest) {
+            return state != State.TERMINATED
+                    && !(answers
+                            && member
+                            && age.filter(since -> NOW.minus(since).isAfter(newest))
+                                    .isPresent());
+        }
+    }
+
+    Instant at = NOW;
+    RecoveryMode mode = RecoveryMode.AUTO;
+    Duration interval = Duration.ofHours(1);
+    Optional<String> clusterId = Optional.empty();
+    boolean locked = true;
+    Optional<AwsFailure> failure = Optional.empty();
+    boolean seesTagged = true;
+
+    /// The node name of the server on an instance.
+    UnaryOperator<String> nameOf = id -> id;
+
+    final List<Instance> instances =
+            new ArrayList<>(List.of(Instance.server("i-1"), Instance.server("i-2"), Instance.server("i-3")));
+
+    /// The instances of the store's cluster and of those with a claim.
+    final Map<String, State> others = new TreeMap<>(Map.of("i-old1", State.TERMINATED, "i-old2", State.TERMINATED));
+
+    final List<String> ownData = new ArrayList<>();
+    final List<StoredSnapshot> snapshots =
+            new ArrayList<>(List.of(snapshot("dc1", Duration.ofMinutes(30)), snapshot("dc1", Duration.ofMinutes(90))));
+    final Set<SnapshotName> damaged = new HashSet<>();
+    final List<ClusterMarker> claims =
+            new ArrayList<>(List.of(new ClusterMarker(BLANK_ID, NOW, Set.of("i-1", "i-2", "i-3"))));
+
+    static StoredSnapshot snapshot(String datacenter, Duration age) {
+        return new StoredSnapshot(new SnapshotName(NOW.minus(age), datacenter, 1000, "1.8.7", "0123456789abcdef"), 100);
+    }
+
+    /// Each doubt with a small probability, several at once sometimes.
+    static LostClusterWorld random(Random random) {
+        LostClusterWorld world = new LostClusterWorld();
+        if (rarely(random)) {
+            world.clusterId = Optional.of("settled");
+        }
+        world.locked = !rarely(random);
+        if (rarely(random)) {
+            world.ownData.add("key app/one");
+        }
+        if (rarely(random)) {
+            world.snapshots.add(random.nextInt(3), snapshot("dc2", Duration.ofMinutes(60)));
+        }
+        if (rarely(random)) {
+            world.damaged.add(world.snapshots.getFirst().name());
+        }
+        for (int i = 0; i < 5; i++) {
+            if (rarely(random)) {
+                Instance changed = new Instance(
+                        "i-" + (i + 1),
+                        anyState(random),
+                        random.nextBoolean(),
+                        Optional.of(Duration.ofMinutes(random.nextInt(60))).filter(age -> random.nextInt(3) > 0),
+                        random.nextInt(3) > 0);
+                if (i == 0 || i >= world.instances.size()) {
+                    // The own instance is as it is.
+                    world.instances.add(changed.id().equals("i-1") ? Instance.silent("i-9", changed.state()) : changed);
+                } else {
+                    world.instances.set(i, changed);
+                }
+            }
+        }
+        if (rarely(random)) {
+            world.others.put("i-old1", anyState(random));
+        }
+        if (rarely(random)) {
+            world.claims.add(new ClusterMarker("other", NOW, Set.of("i-7")));
+            world.others.put("i-7", random.nextBoolean() ? State.RUNNING : State.TERMINATED);
+        }
+        return world;
+    }
+
+    private static State anyState(Random random) {
+        List<State> all = List.of(State.values());
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private static boolean rarely(Random random) {
+        return random.nextInt(8) == 0;
+    }
+
+    /// What a restore would destroy, or double; empty if it does no harm.
+    List<String> harm(Restore restore) {
+        List<String> harm = new ArrayList<>();
+        if (!ownData.isEmpty() || clusterId.isPresent()) {
+            harm.add("overwrites " + ownData + clusterId);
+        }
+        if (!locked) {
+            harm.add("two launchers restore at once");
+        }
+        if (snapshots.stream().anyMatch(snapshot -> snapshot.name().datacenter().equals("dc2"))) {
+            harm.add("data of two datacenters are mixed");
+        }
+        if (damaged.contains(restore.snapshot().name())) {
+            harm.add("restores what can't be verified");
+        }
+        Instant newest = snapshots.getFirst().name().time();
+        instances.stream()
+                .filter(instance -> instance.mayHoldData(newest))
+                .forEach(instance -> harm.add("newer data may be on " + instance));
+        others.forEach((id, state) -> {
+            if (state != State.TERMINATED) {
+                harm.add("another cluster may run on " + id);
+            }
+        });
+        return harm;
+    }
+
+    /// As the first server's launcher sees it.
+    RestoreFacts observed() {
+        List<Instance> answering = instances.stream()
+                .filter(instance -> instance.answers() && instance.state() == State.RUNNING)
+                .toList();
+        List<Instance> members = instances.stream().filter(Instance::member).toList();
+        Observation cluster = new Observation(
+                "i-1",
+                "dc1",
+                members.stream().map(LostClusterWorld::raftId).collect(Collectors.toSet()),
+                answering.stream()
+                        .map(instance -> new Server(
+                                nameOf.apply(instance.id()),
+                                instance.id(),
+                                raftId(instance),
+                                instance.age().map(NOW::minus)))
+                        .toList(),
+                Set.of(),
+                Optional.of(failure.<DescribeInstancesResult>map(it -> it)
+                        .orElseGet(() -> new Instances(
+                                seesTagged
+                                        ? instances.stream()
+                                                .map(instance -> listed(instance.id(), instance.state()))
+                                                .toList()
+                                        : List.of()))));
+        return new RestoreFacts(
+                at,
+                new SnapshotSettings(Optional.empty(), interval, 30, mode),
+                clusterId,
+                BLANK_ID,
+                locked,
+                cluster,
+                new Instances(others.entrySet().stream()
+                        .map(each -> listed(each.getKey(), each.getValue()))
+                        .toList()),
+                ownData,
+                snapshots,
+                damaged,
+                Optional.of(new ClusterMarker("lost", NOW, Set.of("i-old1", "i-old2"))),
+                claims);
+    }
+
+    private static String raftId(Instance instance) {
+        return "raft-" + instance.id();
+    }
+
+    private static Ec2Instance listed(String id, State state) {
+        return new Ec2Instance(id, state, Optional.empty());
+    }
+}
