@@ -15,12 +15,14 @@ import consul.launcher.config.UrlMasker;
 import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.health.Feature;
 import consul.launcher.launch.AgentLocator;
-import consul.launcher.launch.AgentWatchFactory;
 import consul.launcher.launch.ConsulSearch;
 import consul.launcher.launch.DataDirectory;
 import consul.launcher.launch.LaunchException;
@@ -36,10 +38,7 @@ import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.ConsulAgents;
 import consul.launcher.operator.recovery.CoverageCheck;
-import consul.launcher.operator.recovery.RecoveryFiles;
-import consul.launcher.watch.Feature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -386,8 +385,8 @@ final class DoctorCommand implements Subcommand {
             if (role == AgentRole.SERVER && agent.members() instanceof ApiAnswer.Ok(List<Member> members)) {
                 RenamedServers.problems(members).forEach(problem -> problem("members", problem));
             }
-            token(agent, AgentWatchFactory.features(role, settings));
-            if (AgentWatchFactory.features(role, settings).contains(Feature.RECOVERY)
+            token(agent, Feature.of(role, settings));
+            if (Feature.of(role, settings).contains(Feature.RECOVERY)
                     && settings.recovery().tag().isPresent()) {
                 recovery(agent);
             }

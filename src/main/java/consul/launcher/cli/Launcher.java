@@ -64,6 +64,7 @@ final class Launcher {
             case "decide" -> new RunCommand(context)::handOver;
             case "await-data" -> new RunCommand(context)::awaitData;
             case "train" -> new RunCommand(context)::train;
+            case "operate" -> _ -> new OperateCommand(context).run();
             case "plan" -> new PlanCommand(context);
             case "ready" -> new ReadyCommand(context);
             case "wait" -> new WaitCommand(context);

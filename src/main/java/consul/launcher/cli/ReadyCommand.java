@@ -7,10 +7,10 @@ import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
+import consul.launcher.datadir.NewServerMark;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
-import consul.launcher.launch.SnapshotProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +44,9 @@ record ReadyCommand(LauncherContext context) implements Subcommand {
     Optional<String> problem(ConsulApiSettings settings, boolean voter) {
         Settings all = context.settings();
         if (all.snapshot().location().isPresent()
-                && SnapshotProcess.isUndecided(
-                        all.snapshot(),
-                        AgentLocator.dataDirectory(
-                                all.container().dataDirectory().value(), context.proc()))) {
+                && new NewServerMark(AgentLocator.dataDirectory(
+                                all.container().dataDirectory().value(), context.proc()))
+                        .awaitsRestore(all.snapshot())) {
             return Optional.of("it isn't settled yet whether this new cluster gets the state of a lost one");
         }
         Address address = AgentLocator.api(settings, AgentLocator.running(context));

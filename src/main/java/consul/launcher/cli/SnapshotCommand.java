@@ -57,7 +57,7 @@ record SnapshotCommand(LauncherContext context) implements Subcommand {
             SnapshotStore store = SnapshotStore.open(context.settings(), new ProgressLine(context));
             return switch (command) {
                 case "save" -> save(store);
-                case "scheduled" -> scheduled(store); // for the leader's launcher
+                case "scheduled" -> scheduled(); // for the leader's launcher
                 case "list" -> context.print(json ? json(store.list()) : text(store.list()));
                 case "inspect" -> inspect(store, name, json);
                 default -> restore(store, name, yes);
@@ -67,8 +67,8 @@ record SnapshotCommand(LauncherContext context) implements Subcommand {
         }
     }
 
-    private int scheduled(SnapshotStore store) throws SnapshotException {
-        return new ScheduledSnapshots(context, consul()).run(store, directory());
+    private int scheduled() throws SnapshotException {
+        return new ScheduledSnapshots(context, consul()).run();
     }
 
     private int save(SnapshotStore store) throws SnapshotException {

@@ -1,8 +1,9 @@
 package consul.launcher.cli;
 
 import consul.launcher.config.Settings;
-import consul.launcher.launch.SnapshotProcess;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.snapshot.SnapshotException;
+import consul.launcher.operator.snapshot.SnapshotReport;
 import consul.launcher.operator.snapshot.SnapshotStore;
 import consul.launcher.operator.snapshot.StoredSnapshot;
 import java.io.IOException;
@@ -29,7 +30,7 @@ record SnapshotStatus(boolean good, String text, String remedy) {
             return new SnapshotStatus(false, String.valueOf(e.getMessage()), "");
         }
         String place = settings.snapshot().location().map(Object::toString).orElse("");
-        String trouble = trouble(settings, data);
+        String trouble = trouble(data);
         String remedy = trouble.isEmpty()
                 ? "look at the log of the leader's launcher, which takes them, or try consul-launcher snapshot save"
                 : trouble;
@@ -46,9 +47,9 @@ record SnapshotStatus(boolean good, String text, String remedy) {
                 good ? trouble : remedy);
     }
 
-    private static String trouble(Settings settings, Path data) {
+    private static String trouble(Path data) {
         try {
-            return new SnapshotProcess(settings, data).report().trouble();
+            return SnapshotReport.read(new RecoveryFiles(data)).trouble();
         } catch (IOException e) {
             return "what the last one met can't be read: " + e;
         }

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /// @param agent client of the agent that is asked
 public record StateClient(ConsulClient agent) {
 
+    /// The service that shows how old the newest snapshot is.
+    public static final String SNAPSHOT_SERVICE = "consul-snapshot";
+
     /// The key of the cluster's id, which it gets with its first snapshot. Where it exists, nothing is restored by
     /// itself.
     public static final String CLUSTER_ID = "consul-launcher/cluster";

@@ -3,14 +3,16 @@ package consul.launcher.launch;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
 import consul.launcher.config.ContainerSettings;
+import consul.launcher.config.Log;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.container.CommandRunner;
+import consul.launcher.dispatch.OperatorCommand;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.metadata.Identity;
-import consul.launcher.operator.aws.AwsFailure;
-import consul.launcher.operator.aws.DescribeInstancesResult;
-import consul.launcher.operator.aws.Ec2Client;
-import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.process.Session;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.SteadyClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -33,9 +35,6 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
     private static final int CONNECT_MILLIS = 2000;
     private static final int HTTPS_PORT = 443;
 
-    /// One living agent is enough, and a whole fleet may carry the tag.
-    private static final int MAX_ADDRESSES = 16;
-
     public ConsulSearch(Settings settings, Identity identity, CommandRunner runner) {
         this(settings, identity, runner, ConsulSearch::connects);
     }
@@ -52,7 +51,7 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         if (obstacle.isEmpty()) {
             return List.of();
         }
-        List<String> addresses = search(diagnostics);
+        List<String> addresses = search(discovery, diagnostics);
         if (addresses.isEmpty()) {
             diagnostics.warn(obstacle.get() + ", and the launcher found no server either: see consul-launcher doctor");
         } else {
@@ -61,24 +60,19 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         return addresses;
     }
 
-    private List<String> search(Diagnostics diagnostics) {
+    private List<String> search(Discovery discovery, Diagnostics diagnostics) {
         if (!settings.problems(Settings.Part.EC2_API).isEmpty()) {
             return List.of();
         }
-        Ec2Client ec2 = new Ec2Client(settings, () -> identity, problem -> diagnostics.warn(problem.line()));
-        return switch (ec2.tagged(Ec2Client.TIMEOUT)) {
-            case AwsFailure failure -> {
-                diagnostics.warn(failure.message());
-                yield List.of();
-            }
-            case DescribeInstancesResult.Instances found ->
-                found.all().stream()
-                        .filter(it ->
-                                it.state() == Ec2Instance.State.RUNNING || it.state() == Ec2Instance.State.PENDING)
-                        .flatMap(it -> it.address().stream())
-                        .limit(MAX_ADDRESSES)
-                        .toList();
-        };
+        String region = identity.region().map(Sourced::value).orElse("");
+        var assignment = new Message.Assignment(
+                discovery.implied(), "", region, "", SteadyClock.start().origin());
+        OperatorCommand operator = OperatorCommand.of(Session.available(settings.environment()), assignment);
+        ServerSearch search = ServerSearch.run(operator, Log.toSlf4j());
+        if (!search.problem().isEmpty()) {
+            diagnostics.warn(search.problem());
+        }
+        return search.addresses();
     }
 
     /// Why Consul's search fails or may fail; empty if nothing is in its way.

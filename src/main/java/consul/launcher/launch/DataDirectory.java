@@ -1,16 +1,20 @@
 package consul.launcher.launch;
 
 import consul.launcher.command.ExplicitSettings;
+import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.InstanceId;
 import consul.launcher.config.Log;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Sourced;
+import consul.launcher.config.UrlMasker;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.container.DataDirectoryLock;
 import consul.launcher.container.RaftStoreLock;
+import consul.launcher.datadir.NewServerMark;
+import consul.launcher.datadir.PauseLock;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.metadata.Identity;
-import consul.launcher.operator.recovery.RecoveryFiles;
 import consul.launcher.process.RunningAgents;
 import consul.launcher.watch.ReadyFile;
 import java.io.IOException;
@@ -67,6 +71,9 @@ public final class DataDirectory implements AutoCloseable {
             }
             lockSettled = true;
         }
+        if (new PauseLock(data).isHeld()) {
+            return Optional.of(inUseBy("the operator of an earlier launcher"));
+        }
         Optional<String> agent = runningAgent();
         if (agent.isPresent()) {
             return agent.map(this::inUseBy);
@@ -91,10 +98,14 @@ public final class DataDirectory implements AutoCloseable {
         markNewServer();
     }
 
-    /// Whether this launcher writes what health checks look at. They look into the configured directory, wherever
-    /// Consul has its data.
-    boolean keepsReadiness() {
-        return keepsReadiness;
+    /// The file for health checks. They look into the configured directory, wherever Consul has its data.
+    ReadyFile readyFile() {
+        if (!keepsReadiness) {
+            return ReadyFile.none();
+        }
+        String address =
+                context.settings().environment().get(ConsulApiSettings.ADDRESS).orElse("");
+        return new ReadyFile(configured, UrlMasker.of(address), context.clock());
     }
 
     @Override
@@ -178,7 +189,7 @@ public final class DataDirectory implements AutoCloseable {
         Sourced<String> since = plan.identity().nodeMeta().get(AgentSelf.EMPTY_SINCE);
         if (since != null) {
             try {
-                NewServer.mark(data, Instant.parse(since.value()));
+                new NewServerMark(data).write(Instant.parse(since.value()));
             } catch (IOException e) {
                 log.warn("that this server is new can't be kept, and is forgotten when it is restarted: "
                         + e.getMessage());

@@ -8,6 +8,7 @@ import consul.launcher.config.Problem;
 import consul.launcher.container.Executables;
 import consul.launcher.container.SetupStep;
 import consul.launcher.container.SetupStep.Action;
+import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
 import consul.launcher.process.SupervisorListener;
 import java.util.List;
@@ -90,7 +91,7 @@ public final class RunCommand {
                 setUp(plan, data);
                 SupervisorListener unwatched = new SupervisorListener() {};
                 SupervisorListener watch = plan.role().isPresent()
-                        ? AgentWatchFactory.watch(plan, data.keepsReadiness(), context)
+                        ? new AgentWatchFactory(plan, context).create(data.readyFile())
                         : unwatched;
                 return start(plan, watched ? watch : unwatched);
             }
@@ -189,10 +190,10 @@ public final class RunCommand {
                 variables.remove(name);
             }
         }
-        boolean ownSession = Executables.find(environment, "setsid").isPresent();
+        Session session = Session.available(environment);
         String init = environment.get(STARTER_INIT).orElse("");
         boolean usr2IsQuit = init.equals("dumb-init") || init.equals("shell");
-        var options = new Supervisor.Options(context.settings().container().stopTimeout(), ownSession, usr2IsQuit);
+        var options = new Supervisor.Options(context.settings().container().stopTimeout(), session, usr2IsQuit);
         return new Supervisor(consul, options, watch, log).run();
     }
 }

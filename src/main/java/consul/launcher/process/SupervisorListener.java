@@ -34,6 +34,11 @@ public interface SupervisorListener {
     /// The child gets its stop signal when this returns. May block for a small part of the stop timeout.
     default void beforeStopSignal() {}
 
+    /// The child has ended by itself. Returns whether it is to be started again.
+    default boolean restartsAfter(int exitCode) {
+        return false;
+    }
+
     /// The child is gone, and isn't started again.
     default void stopped() {}
 }

@@ -6,6 +6,7 @@ import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.health.Feature;
 import java.util.Set;
 
 /// Checks after the start that the agent which answers is the launcher's own, and that the token has the ACL rules
@@ -36,14 +37,17 @@ final class AgentAccessCheck {
         this.log = log.withoutRepetitions();
     }
 
-    /// Whether no other agent answers in the place of the own one. Checks that, and the rules, when it is time to.
-    boolean isOwnAgent(AgentStatus status) {
+    /// False while another agent answers in the place of the own one.
+    boolean isOwnAgent() {
+        return isOwn;
+    }
+
+    void poll(AgentStatus status) {
         // Without a leader the servers may not know the token.
         boolean isDue = !done && status.leader() instanceof ApiAnswer.Ok && (status.hasLeader() || !identified);
         if (isDue && !backoff.skipsPoll()) {
             check(status.hasLeader());
         }
-        return isOwn;
     }
 
     private void check(boolean hasLeader) {

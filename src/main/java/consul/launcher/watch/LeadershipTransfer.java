@@ -7,6 +7,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.health.Feature;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ final class LeadershipTransfer {
 
     /// Blocks until another server leads, the attempt has failed, or the time is over. Does nothing to a follower or
     /// the only voter. The requests have a thread of their own, so that the limit holds for all of them together.
-    void run(AgentWatch.Threads threads, Duration limit) throws InterruptedException {
+    void run(Threads threads, Duration limit) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         threads.start("transfer", () -> {
             try {

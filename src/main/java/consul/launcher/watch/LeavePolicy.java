@@ -6,6 +6,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.AutopilotServer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RaftServer;
+import java.time.Duration;
 import java.util.List;
 
 /// Whether a server whose instance is going away leaves the cluster first.
@@ -15,21 +16,37 @@ import java.util.List;
 /// = "read"`.
 final class LeavePolicy {
 
+    /// Two polls for termination notices, and some time for the leave itself.
+    private static final Duration LEADERS_DELAY = Duration.ofSeconds(15);
+
+    /// Raft makes a voter of a new server in half of this time, and a Spot notice leaves two minutes.
+    private static final Duration LONGEST_JOIN = Duration.ofMinutes(1);
+
     private LeavePolicy() {}
 
-    /// @param reason for the log
-    record Decision(boolean leaves, String reason) {}
+    /// The leader leaves last. A server that left at the same moment would stay in the raft configuration.
+    static boolean leaderWaits(Duration waited) {
+        return waited.compareTo(LEADERS_DELAY) < 0;
+    }
 
-    static Decision decide(LeaveMode setting, ConsulClient agent, AgentSelf self) {
+    /// A server without a vote is probably the replacement, which is to become a voter first.
+    static boolean waitsForReplacement(List<AutopilotServer> servers, Duration waited) {
+        return waited.compareTo(LONGEST_JOIN) < 0 && !servers.stream().allMatch(AutopilotServer::voter);
+    }
+
+    /// @param reason for the log
+    record Verdict(boolean leaves, String reason) {}
+
+    static Verdict decide(LeaveMode setting, ConsulClient agent, AgentSelf self) {
         if (setting == LeaveMode.ALWAYS) {
-            return new Decision(true, "CONSUL_LEAVE=always");
+            return new Verdict(true, "CONSUL_LEAVE=always");
         }
         ApiAnswer<String> leader = agent.leader();
         if (!(leader instanceof ApiAnswer.Ok(String address))) {
             return unknown(leader.describe());
         }
         if (address.isEmpty()) {
-            return new Decision(false, "there is no leader to take this server out of the raft configuration");
+            return new Verdict(false, "there is no leader to take this server out of the raft configuration");
         }
         ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
         if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
@@ -42,12 +59,12 @@ final class LeavePolicy {
         return decide(current, self.nodeId());
     }
 
-    private static Decision unknown(String why) {
-        return new Decision(false, "the servers' health is unknown: " + why);
+    private static Verdict unknown(String why) {
+        return new Verdict(false, "the servers' health is unknown: " + why);
     }
 
     /// @param servers as the leader's autopilot sees them
-    static Decision decide(List<AutopilotServer> servers, String ownId) {
+    static Verdict decide(List<AutopilotServer> servers, String ownId) {
         if (servers.isEmpty()) {
             // A new leader returns an empty list until its first health check.
             return unknown("the leader's autopilot lists no server");
@@ -58,17 +75,17 @@ final class LeavePolicy {
                 voters.stream().filter(it -> !it.id().equals(ownId)).toList();
         long healthy = others.stream().filter(AutopilotServer::healthy).count();
         if (others.size() == voters.size()) {
-            return new Decision(true, "the instance is going away, and this server is no voter");
+            return new Verdict(true, "the instance is going away, and this server is no voter");
         }
         if (others.isEmpty()) {
-            return new Decision(false, "this is the only voter, and leaving would end the cluster");
+            return new Verdict(false, "this is the only voter, and leaving would end the cluster");
         }
         return healthy > others.size() / 2
-                ? new Decision(
+                ? new Verdict(
                         true,
                         "the instance is going away, and " + healthy + " of the " + others.size()
                                 + " voters left are healthy")
-                : new Decision(
+                : new Verdict(
                         false,
                         "only " + healthy + " of the " + others.size()
                                 + " voters that would be left are healthy, which is no quorum");

@@ -7,6 +7,7 @@ import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.health.AgentProfile;
 import consul.launcher.process.SupervisorListener.Way;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -30,17 +31,18 @@ final class LeaveProcedure {
     private final LeaveMode mode;
     private final Duration stopTimeout;
     private final Sleeper sleeper;
-    private final AgentWatch.Threads threads;
+    private final Threads threads;
     private final Log log;
     private final Log decisions;
     private final Log failures;
     private final Log removals;
 
     private volatile boolean stopRequested;
+    private volatile boolean leaving;
     private volatile @Nullable RaftRemoval lastRemoval;
 
     /// @param stopTimeout after which the supervisor kills an agent that was told to leave
-    LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, AgentWatch.Threads threads, Log log) {
+    LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, Threads threads, Log log) {
         this.mode = mode;
         this.stopTimeout = stopTimeout;
         this.sleeper = sleeper;
@@ -49,6 +51,15 @@ final class LeaveProcedure {
         this.decisions = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
         this.removals = log.withoutRepetitions();
+    }
+
+    boolean appliesTo(AgentProfile agent) {
+        return agent.isServer() && mode != LeaveMode.NEVER;
+    }
+
+    /// Whether the agent has been told to leave.
+    boolean isLeaving() {
+        return leaving;
     }
 
     /// The container is being stopped, so there will be no later attempt.
@@ -62,6 +73,7 @@ final class LeaveProcedure {
     /// @param decided as in [consul.launcher.process.SupervisorListener#decide]
     void run(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided) throws InterruptedException {
         if (!leave(agent, ended, decided)) {
+            leaving = false;
             decided.accept(Way.SIGNAL);
         }
     }
@@ -86,7 +98,7 @@ final class LeaveProcedure {
             decisions.info("not leaving the cluster: the servers' health is unknown: " + answer.describe());
             return false;
         }
-        LeavePolicy.Decision decision = LeavePolicy.decide(mode, agent, self);
+        LeavePolicy.Verdict decision = LeavePolicy.decide(mode, agent, self);
         if (!decision.leaves()) {
             decisions.info("not leaving the cluster: " + decision.reason());
             return false;
@@ -106,6 +118,7 @@ final class LeaveProcedure {
         CountDownLatch answered = new CountDownLatch(1);
         threads.start("removal", () -> keepRemoved(removal, answered));
         try {
+            leaving = true;
             decided.accept(Way.LEAVE);
             return tellToLeave(agent, ended);
         } finally {

@@ -5,6 +5,7 @@ import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.health.Feature;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,5 +1,4 @@
-/// The loop beside a running agent: readiness, termination notices, when to leave, lifecycle hooks,
-/// finding lost servers by tag.
+/// The loop beside a running agent: its readiness, the termination of its instance, and how it leaves the cluster.
 @NullMarked
 package consul.launcher.watch;
 

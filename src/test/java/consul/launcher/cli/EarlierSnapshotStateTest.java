@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Settings;
 import consul.launcher.launch.NewServer;
-import consul.launcher.launch.SnapshotProcess;
 import consul.launcher.operator.snapshot.SnapshotRound.Report;
 import consul.launcher.testkit.EarlierRelease;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
 import consul.launcher.process.AgentControl;
 import consul.launcher.process.SupervisorListener.Way;

@@ -1,8 +1,10 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.operator.task.Obstacle;
+
 /// Why there is no recovery although there may be need of one: a closed set, each with the exact next step. `{}`
 /// stands for the instances, servers or rules in question.
-enum BlockedReason {
+enum BlockedReason implements Obstacle {
     ACL_DENIED(
             "the token may not read what is needed",
             "give the launcher's token the rule {} (CONSUL_HTTP_TOKEN), or run consul-launcher recovery plan with one"
@@ -90,5 +92,15 @@ enum BlockedReason {
     BlockedReason(String what, String next) {
         this.what = what;
         this.next = next;
+    }
+
+    @Override
+    public String what() {
+        return what;
+    }
+
+    @Override
+    public String nextStep() {
+        return next;
     }
 }

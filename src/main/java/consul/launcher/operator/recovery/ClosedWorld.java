@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;

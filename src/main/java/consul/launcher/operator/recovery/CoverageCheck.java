@@ -1,6 +1,8 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.Problem;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import java.util.List;

@@ -24,6 +24,19 @@ final class CoverageLog {
         this.log = log;
     }
 
+    /// What the next operator must know, so that it repeats no line.
+    record Memory(Map<String, Integer> silences, CoverageGaps logged) {}
+
+    Memory memory() {
+        return new Memory(Map.copyOf(silences), new CoverageGaps(loggedUnidentified, loggedSilent));
+    }
+
+    void restore(Memory memory) {
+        silences.putAll(memory.silences());
+        loggedUnidentified.addAll(memory.logged().unidentified());
+        loggedSilent.addAll(memory.logged().silent());
+    }
+
     void update(CoverageGaps gaps) {
         silences.keySet().retainAll(gaps.silent());
         if (gaps.equals(CoverageGaps.NONE)) {

@@ -1,8 +1,10 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
+import consul.launcher.health.LogCompleteness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

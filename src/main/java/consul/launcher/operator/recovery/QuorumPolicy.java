@@ -1,16 +1,16 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.AwsFailure;
-import consul.launcher.operator.recovery.Decision.Blocked;
-import consul.launcher.operator.recovery.Decision.NotNeeded;
-import consul.launcher.operator.recovery.Decision.NotNeeded.Why;
-import consul.launcher.operator.recovery.Decision.Recover;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
 import consul.launcher.operator.recovery.RecoveryFacts.MayLive;
-import consul.launcher.operator.recovery.RecoveryFacts.Refusal;
 import consul.launcher.operator.recovery.RecoveryPlan.ByHand;
+import consul.launcher.operator.task.Decision;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -23,6 +23,12 @@ import java.util.stream.Collectors;
 /// satisfied is the decision, and only behind the last one there is a plan. The order is that of what an operator
 /// wants to hear first.
 final class QuorumPolicy {
+
+    static final String LEADER = "a leader was seen within the confirmation time";
+    static final String CONFIRMING = "the time without a leader is not yet confirmed";
+    static final String QUORUM_ANSWERS =
+            "a majority of the voters is alive and answers: electing a leader is Consul's own task";
+    static final String NOT_A_HOLDER = "this server holds no raft state; the one that does decides";
 
     private final RecoveryFacts snapshot;
     private final String ownRaftId;
@@ -37,7 +43,7 @@ final class QuorumPolicy {
     }
 
     /// What this snapshot allows. Pure: the same snapshot, the same decision.
-    static Decision decide(RecoveryFacts snapshot) {
+    static Decision<RecoveryPlan> decide(RecoveryFacts snapshot) {
         QuorumPolicy planner = new QuorumPolicy(snapshot);
         return planner.otherCluster()
                 .or(planner::leaderSeen)
@@ -49,11 +55,11 @@ final class QuorumPolicy {
                 .or(planner::worldOpen)
                 .or(planner::noSurvivor)
                 .or(planner::lossTooLarge)
-                .orElseGet(() -> new Recover(RecoveryPlan.of(snapshot, planner.holders, planner.byHand())));
+                .orElseGet(() -> new Decision.Do<>(RecoveryPlan.of(snapshot, planner.holders, planner.byHand())));
     }
 
     /// Blank servers can found an empty cluster during an outage: its leader is no reason to be content.
-    private Optional<Decision> otherCluster() {
+    private Optional<Decision<RecoveryPlan>> otherCluster() {
         List<AgentReport> strangers = holders.stream()
                 .filter(one -> !holders.stream().allMatch(one::isRelatedTo))
                 .toList();
@@ -61,31 +67,34 @@ final class QuorumPolicy {
     }
 
     /// I3: no agent may have seen a leader for the whole confirmation time.
-    private Optional<Decision> leaderSeen() {
+    private Optional<Decision<RecoveryPlan>> leaderSeen() {
         Instant since = snapshot.at().minus(snapshot.settings().confirmation());
         for (LeaderSeen seen : snapshot.leaders()) {
             if (seen.at().isAfter(since)) {
-                return notNeeded(Why.LEADER, seen.leader() + ", seen by " + seen.by() + " at " + seen.at());
+                return notNeeded(LEADER, seen.leader() + ", seen by " + seen.by() + " at " + seen.at());
             }
         }
         return snapshot.watchedSince().isAfter(since)
-                ? notNeeded(Why.CONFIRMING, "watched since " + snapshot.watchedSince())
+                ? Optional.of(new Decision.Wait<>(
+                        snapshot.watchedSince().plus(snapshot.settings().confirmation()),
+                        CONFIRMING,
+                        "watched since " + snapshot.watchedSince()))
                 : Optional.empty();
     }
 
     /// I1, the harmless half: some holder could be elected right now, by servers that answer.
-    private Optional<Decision> quorumAnswers() {
+    private Optional<Decision<RecoveryPlan>> quorumAnswers() {
         for (AgentReport candidate : candidates()) {
             List<RaftServer> voters = candidate.voters();
             int answering = voters.size() - silent(voters).size();
             if (isMajority(answering, voters)) {
-                return notNeeded(Why.QUORUM_ANSWERS, answering + " of " + voters.size() + " voters");
+                return notNeeded(QUORUM_ANSWERS, answering + " of " + voters.size() + " voters");
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Decision> unreadable() {
+    private Optional<Decision<RecoveryPlan>> unreadable() {
         if (!snapshot.refusals().isEmpty()) {
             Refusal first = snapshot.refusals().getFirst();
             return blocked(BlockedReason.ACL_DENIED, List.of(first.rule()), first.by() + " refused");
@@ -104,7 +113,7 @@ final class QuorumPolicy {
     }
 
     /// I2 needs a whole list of the instances with the tag, from the right account and region.
-    private Optional<Decision> unlisted() {
+    private Optional<Decision<RecoveryPlan>> unlisted() {
         Optional<String> tag = snapshot.settings().tag();
         if (tag.isEmpty()) {
             return blocked(BlockedReason.NO_TAG, List.of(), "");
@@ -121,7 +130,7 @@ final class QuorumPolicy {
                         "no running " + own + " among the instances with the tag " + tag.get());
     }
 
-    private Optional<Decision> identitiesDoubtful() {
+    private Optional<Decision<RecoveryPlan>> identitiesDoubtful() {
         List<AgentReport> risen = snapshot.answers().stream()
                 .filter(answer -> snapshot.ledger().proof(answer.name()).isPresent())
                 .toList();
@@ -136,7 +145,7 @@ final class QuorumPolicy {
 
     /// I1: of the voters of every configuration that a server could be elected by, so many must be proven dead that
     /// the others are no majority.
-    private Optional<Decision> oldQuorumPossible() {
+    private Optional<Decision<RecoveryPlan>> oldQuorumPossible() {
         for (AgentReport candidate : candidates()) {
             List<RaftServer> voters = candidate.voters();
             List<RaftServer> silent = silent(voters);
@@ -151,22 +160,22 @@ final class QuorumPolicy {
     }
 
     /// I2: every server that could hold raft state has answered or is proven dead.
-    private Optional<Decision> worldOpen() {
+    private Optional<Decision<RecoveryPlan>> worldOpen() {
         List<MayLive> silent = new ClosedWorld(snapshot).missing();
         return silent.isEmpty() ? Optional.empty() : blockedBy(silent);
     }
 
-    private Optional<Decision> noSurvivor() {
+    private Optional<Decision<RecoveryPlan>> noSurvivor() {
         if (holders.isEmpty()) {
             return blocked(BlockedReason.NO_SURVIVOR, List.of(), "");
         }
         return holderIds.contains(ownRaftId)
                 ? Optional.empty()
-                : notNeeded(Why.NOT_A_HOLDER, String.join(", ", names(holders)));
+                : notNeeded(NOT_A_HOLDER, String.join(", ", names(holders)));
     }
 
     /// I5.
-    private Optional<Decision> lossTooLarge() {
+    private Optional<Decision<RecoveryPlan>> lossTooLarge() {
         DataLossEstimate loss = DataLossEstimate.of(snapshot, holders);
         return loss.bound().compareTo(snapshot.settings().maxLoss()) <= 0
                 ? Optional.empty()
@@ -206,16 +215,17 @@ final class QuorumPolicy {
         return reports.stream().map(AgentReport::name).toList();
     }
 
-    private static Optional<Decision> notNeeded(Why why, String detail) {
-        return Optional.of(new NotNeeded(why, detail));
+    private static Optional<Decision<RecoveryPlan>> notNeeded(String why, String detail) {
+        return Optional.of(new Decision.Nothing<>(why, detail));
     }
 
-    private static Optional<Decision> blocked(BlockedReason reason, List<String> subjects, String detail) {
-        return Optional.of(new Blocked(reason, subjects, detail));
+    private static Optional<Decision<RecoveryPlan>> blocked(
+            BlockedReason reason, List<String> subjects, String detail) {
+        return Optional.of(new Decision.Blocked<>(reason, subjects, detail));
     }
 
     /// One reason at a time, the first in the order of [BlockedReason], with every server that it is true of.
-    private static Optional<Decision> blockedBy(List<MayLive> undead) {
+    private static Optional<Decision<RecoveryPlan>> blockedBy(List<MayLive> undead) {
         BlockedReason first =
                 undead.stream().map(MayLive::reason).min(Enum::compareTo).orElseThrow();
         List<MayLive> its = undead.stream().filter(it -> it.reason() == first).toList();

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 
 /// The raft snapshot that the own agent takes during one outage.

@@ -2,11 +2,14 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
 import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
+import consul.launcher.datadir.RecoveryFiles.DataState;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.RecoveryFiles.DataState;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,9 +43,6 @@ record RecoveryFacts(
 
     /// A leader's address that an agent knew, and the last time that it did.
     record LeaderSeen(String by, String leader, Instant at) {}
-
-    /// An agent whose ACLs hide what it holds, and the rule that the token lacks, such as `operator = "read"`.
-    record Refusal(String by, String rule) {}
 
     /// Why a server may still live, or come back: whatever isn't a proof of its death (I6).
     ///

@@ -1,10 +1,11 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
+import consul.launcher.datadir.DataFiles.DamagedFileException;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.DataFiles.DamagedFileException;
+import consul.launcher.operator.cluster.Ec2Round;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,9 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.datadir.RecoveryFiles;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

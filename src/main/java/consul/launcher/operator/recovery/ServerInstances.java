@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 final class ServerInstances {
 
     /// A server under one node name.
-    private record Node(String raftId, String name) {
+    record Node(String raftId, String name) {
         Node(Member member) {
             this(member.id().orElse(""), member.name());
         }
@@ -27,6 +28,18 @@ final class ServerInstances {
 
     /// The servers that have answered, and haven't moved since.
     private final Set<Node> confirmed = new HashSet<>();
+
+    /// What the next operator must know to notice that a server has moved.
+    record Memory(List<Member> lastSeen, Set<Node> confirmed) {}
+
+    Memory memory() {
+        return new Memory(List.copyOf(lastSeen.values()), Set.copyOf(confirmed));
+    }
+
+    void restore(Memory memory) {
+        memory.lastSeen().forEach(member -> lastSeen.put(new Node(member), member));
+        confirmed.addAll(memory.confirmed());
+    }
 
     /// Returns the ledger with what this round shows.
     ///

@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import java.time.Duration;

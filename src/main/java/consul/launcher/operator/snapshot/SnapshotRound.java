@@ -34,7 +34,7 @@ public record SnapshotRound(
         Log log) {
 
     /// The service that shows how old the newest snapshot is.
-    public static final String SERVICE = "consul-snapshot";
+    public static final String SERVICE = StateClient.SNAPSHOT_SERVICE;
 
     /// EC2, and the audit log in the data directory.
     public interface Surroundings {
@@ -50,13 +50,7 @@ public record SnapshotRound(
         void audit(String text) throws IOException;
     }
 
-    /// What came of it.
-    ///
-    /// @param next when the next round is due; empty: soon, and later each time
-    /// @param trouble why it isn't as it should be; empty text if it is
-    public record Report(Optional<Instant> next, String trouble) {}
-
-    public Report run() throws IOException, InterruptedException {
+    public SnapshotReport run() throws IOException, InterruptedException {
         NewCluster cluster = new ConsulNewCluster(agent, surroundings, directory);
         AgentSelf self = SnapshotSaver.value(agent.self(), "who it is");
         if (cluster.id().isEmpty()) {
@@ -67,7 +61,7 @@ public record SnapshotRound(
                         new LostClusterRestore(settings, cluster, store, directory, Thread::sleep, clock, log).run();
                 if (!result.settled()) {
                     boolean again = settings.restore() == RecoveryMode.AUTO;
-                    return new Report(
+                    return new SnapshotReport(
                             again
                                     ? Optional.empty()
                                     : Optional.of(clock.instant().plus(settings.interval())),
@@ -86,7 +80,7 @@ public record SnapshotRound(
         Instant overdue = taken.plus(settings.interval().multipliedBy(2)).plus(offset);
         ApiAnswer<String> shown = new StateClient(agent)
                 .register(SERVICE, Duration.between(clock.instant(), overdue), "newest snapshot: " + newest.name());
-        return new Report(
+        return new SnapshotReport(
                 Optional.of(taken.plus(settings.interval()).plus(offset)),
                 shown instanceof ApiAnswer.Ok
                         ? ""

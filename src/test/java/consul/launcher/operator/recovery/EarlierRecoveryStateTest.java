@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.testkit.EarlierRelease;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;

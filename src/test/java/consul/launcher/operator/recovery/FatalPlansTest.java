@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.RecoveryMode;
+import consul.launcher.datadir.FatalPlans;
+import consul.launcher.datadir.RecoveryFiles;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.datadir.DataFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

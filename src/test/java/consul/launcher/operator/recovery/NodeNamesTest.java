@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Problem;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.Ec2Instance.State;

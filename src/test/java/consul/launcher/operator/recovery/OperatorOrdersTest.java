@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.datadir.RecoveryFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.RecoveryMode;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import java.io.IOException;
 import java.time.Duration;

@@ -10,7 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Log;
 import consul.launcher.contract.NeedsRoot;
-import consul.launcher.operator.recovery.RecoveryFiles.PeersFile;
+import consul.launcher.datadir.DataFiles;
+import consul.launcher.datadir.HeldDirectory;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.datadir.RecoveryFiles.PeersFile;
+import consul.launcher.protocol.SteadyClock;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.recovery.RecoveryLedger.ObservationSpan;
 import java.io.IOException;
 import java.time.Instant;

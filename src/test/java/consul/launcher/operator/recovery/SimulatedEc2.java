@@ -7,6 +7,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.cluster.Ec2Round;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,18 @@ package consul.launcher.operator.recovery;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.config.Log;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.task.Decision;
 import consul.launcher.process.AgentControl;
 import java.io.IOException;
 import java.time.Duration;

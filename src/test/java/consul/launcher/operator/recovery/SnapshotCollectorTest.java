@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;

@@ -1,13 +1,15 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.RecoveryFiles.DataState;
+import consul.launcher.datadir.RecoveryFiles.PeersFile;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.RecoveryFiles.DataState;
-import consul.launcher.operator.recovery.RecoveryFiles.PeersFile;
+import consul.launcher.operator.cluster.Ec2Round;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

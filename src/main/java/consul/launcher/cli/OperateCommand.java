@@ -1,0 +1,23 @@
+package consul.launcher.cli;
+
+import consul.launcher.json.JsonException;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.Operator;
+import java.io.IOException;
+
+/// `operate`: the operator process. Only a launcher starts it.
+record OperateCommand(LauncherContext context) {
+
+    int run() {
+        try {
+            new Operator(context.in(), context.out(), context.log()).run(context.settings());
+            return 0;
+        } catch (JsonException e) {
+            throw new LaunchException(
+                    LaunchException.USAGE, "operate takes its input from a launcher: see consul-launcher help");
+        } catch (IOException e) {
+            throw new LaunchException(LaunchException.FAILED, "the operator has lost its launcher: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package consul.launcher.cli;
+
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.container.DataDirectoryLock;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.recovery.OrderProgress;
+import consul.launcher.operator.recovery.OutageReport;
+import consul.launcher.operator.recovery.PlanOrder;
+import consul.launcher.operator.recovery.RecoveryStatus;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/// The work of `recovery status`, `plan` and `apply`. Each method returns the exit code.
+final class RecoveryConsole {
+
+    enum Confirmation {
+        ASK,
+        GIVEN
+    }
+
+    private interface Work {
+        int run() throws IOException, InterruptedException;
+    }
+
+    private final LauncherContext context;
+    private final RecoveryFiles files;
+    private final RecoveryStatus status;
+
+    RecoveryConsole(LauncherContext context) {
+        this.context = context;
+        this.files = new RecoveryFiles(AgentLocator.dataDirectory(
+                context.settings().container().dataDirectory().value(), context.proc()));
+        this.status = new RecoveryStatus(files, context.clock());
+    }
+
+    int status() {
+        return inDataDirectory(
+                () -> context.print(status.directory() + describe(OutageReport.read(files)) + snapshots()));
+    }
+
+    int plan() {
+        return inDataDirectory(() -> {
+            Optional<OutageReport> report = OutageReport.read(files);
+            context.print(describe(report));
+            return report.flatMap(OutageReport::plan).isPresent() ? 0 : 1;
+        });
+    }
+
+    /// @param wanted the hash of the plan that is meant; empty text for the current one
+    int apply(String wanted, Confirmation confirmation) {
+        return inDataDirectory(() -> order(confirmedPlan(wanted, confirmation)));
+    }
+
+    private String confirmedPlan(String wanted, Confirmation confirmation) throws IOException {
+        Optional<String> unwatched = whyUnwatched();
+        if (unwatched.isPresent()) {
+            throw failure(unwatched.get());
+        }
+        Optional<OutageReport> report = OutageReport.read(files);
+        String plan = report.flatMap(OutageReport::plan).orElse("");
+        if (!plan.isEmpty() && !wanted.isEmpty() && !wanted.equals(plan)) {
+            throw failure("the plan is now " + plan + ", not " + wanted
+                    + ": read it with consul-launcher recovery plan before you apply it");
+        }
+        context.print(status.current(report));
+        if (plan.isEmpty()) {
+            throw failure("there is no plan to apply");
+        }
+        if (confirmation == Confirmation.ASK && !context.isConfirmed("Type the plan's hash to apply it: ", plan)) {
+            throw failure("nothing was changed");
+        }
+        return plan;
+    }
+
+    private int order(String plan) throws IOException, InterruptedException {
+        OrderProgress result = new PlanOrder(files, context.clock(), Thread::sleep).give(plan, this::showProgress);
+        return switch (result.stage()) {
+            case VERIFIED -> context.print("plan " + plan + " is applied and verified\n");
+            case STARTED ->
+                context.print("plan " + plan
+                        + " is applied here; it is verified once a leader is elected, which needs the plan's"
+                        + " voter: apply it there too\n");
+            case ORDERED, ACCEPTED, FAILED -> throw failure("plan " + plan + " did not succeed: " + result.reason());
+        };
+    }
+
+    private void showProgress(OrderProgress.Stage stage) {
+        switch (stage) {
+            case ACCEPTED -> context.print("checking the plan again, and copying the raft directory\n");
+            case STARTED -> context.print("Consul was started with the plan; waiting for a leader\n");
+            case ORDERED, VERIFIED, FAILED -> {}
+        }
+    }
+
+    private String describe(Optional<OutageReport> report) throws IOException {
+        Optional<String> unwatched = whyUnwatched();
+        return unwatched.isPresent() ? unwatched.get() + "\n" + status.last(report) : status.current(report);
+    }
+
+    /// Empty if a launcher watches this server's quorum.
+    private Optional<String> whyUnwatched() {
+        Optional<String> never = status.neverWatched();
+        if (never.isPresent()) {
+            return never;
+        }
+        if (DataDirectoryLock.take(files.data(), context.clock().instant()) instanceof DataDirectoryLock.Taken free) {
+            free.lock().close();
+            return Optional.of("no launcher runs with the data directory " + files.data()
+                    + ": start its agent, in mode supervise, to get a current plan and to apply one");
+        }
+        return Optional.empty();
+    }
+
+    private String snapshots() {
+        if (context.settings().snapshot().location().isEmpty()) {
+            return "";
+        }
+        SnapshotStatus snapshots = SnapshotStatus.of(
+                context.settings(), files.data(), context.clock().instant());
+        String line = "snapshots       " + snapshots.text() + "\n";
+        return snapshots.remedy().isEmpty() ? line : line + "                " + snapshots.remedy() + "\n";
+    }
+
+    private int inDataDirectory(Work work) {
+        if (Files.notExists(files.data())) {
+            throw failure("there is no data directory " + files.data()
+                    + ": run this in the server's container, with CONSUL_DATA_DIR as the agent has it");
+        }
+        try {
+            return work.run();
+        } catch (IOException e) {
+            String cause = e instanceof FileSystemException ? e.toString() : e.getMessage();
+            String remedy = ResourceLimits.describe(e)
+                    .orElse("run this in the server's container, as the user that the launcher runs as");
+            throw failure("the files in " + files.data() + " can't be used: " + cause + ": " + remedy);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure("interrupted");
+        }
+    }
+
+    private static LaunchException failure(String why) {
+        return new LaunchException(LaunchException.FAILED, why);
+    }
+}

@@ -1,0 +1,68 @@
+package consul.launcher.consul;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// The agents by their HTTP APIs.
+///
+/// @param opener makes the client for another agent at an address, which is a literal without brackets
+public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) implements Agents {
+
+    @Override
+    public ApiAnswer<String> leader() {
+        return own.leader();
+    }
+
+    @Override
+    public ApiAnswer<List<Member>> members() {
+        return own.members();
+    }
+
+    @Override
+    public ApiAnswer<AgentReport> self() {
+        return report(own);
+    }
+
+    @Override
+    public Optional<String> registeredInstance(Member server) {
+        return new StateClient(own).registeredInstance(server);
+    }
+
+    @Override
+    public ApiAnswer<?> takeSnapshot() {
+        return own.takeLocalSnapshot();
+    }
+
+    @Override
+    public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
+        Map<String, ApiAnswer<AgentReport>> answers = new ConcurrentHashMap<>();
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            threads.invokeAll(
+                    addresses.stream()
+                            .map(address -> Executors.callable(
+                                    (Runnable) () -> answers.put(address, report(opener.apply(address)))))
+                            .toList(),
+                    within.toMillis(),
+                    TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            threads.shutdownNow();
+        }
+        return Map.copyOf(answers);
+    }
+
+    private static ApiAnswer<AgentReport> report(ConsulClient agent) {
+        return agent.self()
+                .then(self -> agent.leader().then(leader -> new ApiAnswer.Ok<>(AgentReport.of(self, leader))));
+    }
+}

@@ -1,0 +1,111 @@
+package consul.launcher.dispatch;
+
+import consul.launcher.config.Log;
+import consul.launcher.datadir.FatalPlans;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.process.AgentControl;
+import consul.launcher.protocol.ConsulControl;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Stops and starts Consul for the operator. Consul takes a plan in only if the operator asks for exactly that. In
+/// every other case the plan is taken back first. Safe for several threads.
+public final class ConsulPause implements ConsulControl {
+
+    private enum Phase {
+        RUNNING,
+        STOPPED,
+        /// Consul is to run with its old state, but the plan couldn't be taken back yet.
+        START_FAILED
+    }
+
+    private final AgentControl consul;
+    private final RecoveryFiles files;
+    private final FatalPlans fatalPlans;
+    private final Log log;
+
+    private volatile Phase phase = Phase.RUNNING;
+    /// The hash of the plan that Consul was last started with; empty text if none.
+    private volatile String plan = "";
+
+    public ConsulPause(AgentControl consul, RecoveryFiles files, Log log) {
+        this.consul = consul;
+        this.files = files;
+        this.fatalPlans = new FatalPlans(files, log);
+        this.log = log.withoutRepetitions();
+    }
+
+    @Override
+    public synchronized void stop() throws IOException {
+        consul.pause();
+        phase = Phase.STOPPED;
+        plan = "";
+    }
+
+    @Override
+    public synchronized void startAsBefore() throws IOException {
+        if (phase == Phase.RUNNING) {
+            return;
+        }
+        phase = Phase.START_FAILED;
+        takeBack();
+        consul.resume();
+        phase = Phase.RUNNING;
+    }
+
+    @Override
+    public synchronized void startWithPlan(String hash) throws IOException {
+        // The operator checks this too, but doesn't know an incident that couldn't be written to a full disk.
+        Optional<String> incident = fatalPlans.incident(hash);
+        if (incident.isPresent()) {
+            throw new IOException(incident.get());
+        }
+        plan = hash;
+        consul.resume();
+        phase = Phase.RUNNING;
+    }
+
+    public boolean isPaused() {
+        return phase != Phase.RUNNING;
+    }
+
+    /// Starts Consul if the operator has left it stopped.
+    public void operatorEnded() {
+        if (isPaused()) {
+            log.warn("the operator ended while Consul was stopped: starting Consul with its old state");
+            tryStart();
+        }
+    }
+
+    /// For each poll.
+    public void retryFailedStart() {
+        if (phase == Phase.START_FAILED) {
+            tryStart();
+        }
+    }
+
+    /// Takes the plan back if Consul has died of it, and returns whether Consul is to be started again.
+    public boolean consulDied(int exitCode) {
+        return !plan.isEmpty() && fatalPlans.takeBackAfterExit(plan, exitCode);
+    }
+
+    private void tryStart() {
+        try {
+            startAsBefore();
+        } catch (IOException e) {
+            log.warn("Consul can't be started again, which is tried with every poll: " + e.getMessage());
+        }
+    }
+
+    /// @throws IOException if the plan's `peers.json` is still there. The plan may no longer hold
+    private void takeBack() throws IOException {
+        try {
+            files.takeBack();
+        } catch (IOException e) {
+            if (files.peersFile() == RecoveryFiles.PeersFile.OURS) {
+                throw e;
+            }
+            log.warn("can't delete the files of an abandoned quorum recovery: " + e.getMessage());
+        }
+    }
+}

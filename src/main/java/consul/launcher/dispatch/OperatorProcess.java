@@ -1,0 +1,127 @@
+package consul.launcher.dispatch;
+
+import consul.launcher.config.Log;
+import consul.launcher.json.JsonException;
+import consul.launcher.process.Child;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.MessageCodec;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/// A running operator. It is killed if it misses a deadline, and if the launcher dies.
+final class OperatorProcess {
+
+    /// The operator sends a heartbeat every 2 s. This leaves room for a JVM that starts on a busy machine.
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+
+    private static final String HEARTBEAT = "send a heartbeat";
+
+    /// @param due in the time of `System.nanoTime()`
+    private record Deadline(Duration limit, long due) {}
+
+    private final Child child;
+    private final BufferedReader from;
+    /// Reports no errors: [#receive] notices the operator's end.
+    private final PrintStream to;
+    private final Log log;
+    private final Map<String, Deadline> deadlines = new ConcurrentHashMap<>();
+
+    private volatile String killedFor = "";
+
+    private OperatorProcess(Child child, Log log) {
+        this.child = child;
+        this.from = child.process().inputReader(StandardCharsets.UTF_8);
+        this.to = new PrintStream(child.process().getOutputStream(), true, StandardCharsets.UTF_8);
+        this.log = log;
+    }
+
+    static OperatorProcess start(OperatorCommand command, Log log) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command.words()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        OperatorProcess operator = new OperatorProcess(Child.start(builder, command.session(), Duration.ZERO), log);
+        operator.expect(HEARTBEAT, LONGEST_SILENCE);
+        operator.startThread("operator-deadlines", operator::enforceDeadlines);
+        operator.send(command.assignment());
+        return operator;
+    }
+
+    /// Starts a thread that this operator must not run without.
+    void startThread(String name, Runnable work) {
+        try {
+            Thread.ofPlatform().daemon().name(name).start(work);
+        } catch (RuntimeException | Error e) {
+            kill();
+            throw e;
+        }
+    }
+
+    void send(Message message) {
+        to.println(MessageCodec.write(message));
+    }
+
+    /// Waits for the next message; empty once the operator has ended.
+    Optional<Message> receive() throws IOException {
+        for (String line = from.readLine(); line != null; line = from.readLine()) {
+            try {
+                Message message = MessageCodec.read(line);
+                expect(HEARTBEAT, LONGEST_SILENCE);
+                return Optional.of(message);
+            } catch (JsonException e) {
+                // The JVM prints some errors of its own to stdout.
+                log.warn("the operator printed: " + line);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Sets a deadline, until [#fulfilled] is called with the same words.
+    ///
+    /// @param action completes "it didn't …"
+    void expect(String action, Duration limit) {
+        deadlines.put(action, new Deadline(limit, System.nanoTime() + limit.toNanos()));
+    }
+
+    void fulfilled(String action) {
+        deadlines.remove(action);
+    }
+
+    /// Tells the operator to end.
+    void dismiss() {
+        to.close();
+    }
+
+    void kill() {
+        child.send("KILL");
+    }
+
+    /// Waits for the operator's end, and says how it came.
+    String awaitEnd() {
+        int exitCode = child.process().onExit().join().exitValue();
+        return killedFor.isEmpty() ? "ended with exit code " + exitCode : "was killed, since it " + killedFor;
+    }
+
+    private void enforceDeadlines() {
+        try {
+            while (!child.process().waitFor(1, TimeUnit.SECONDS)) {
+                deadlines.forEach(this::enforce);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            kill();
+        }
+    }
+
+    private void enforce(String action, Deadline deadline) {
+        if (System.nanoTime() - deadline.due() >= 0) {
+            killedFor = "didn't " + action + " within " + deadline.limit().toSeconds() + " s";
+            kill();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package consul.launcher.dispatch;
+
+import consul.launcher.health.Health;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Need;
+import java.util.Map;
+
+/// Gets duties done for the watch of an agent. No method waits for a duty.
+public interface Operators {
+
+    /// For each poll: hands on the duties that are due.
+    void update(Map<Duty, Need> needs, Health health);
+
+    /// Whether the duty is needed, and nothing is left to do for that need.
+    boolean isDone(Duty duty);
+
+    /// Ends all work for good.
+    void close();
+}

@@ -1,0 +1,46 @@
+package consul.launcher.health;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.command.Discovery;
+import consul.launcher.config.Settings;
+import consul.launcher.protocol.Duty;
+import java.util.EnumSet;
+import java.util.Set;
+
+/// What is fixed about a supervised agent, as far as its operator's duties depend on it.
+///
+/// @param duties those that are configured
+/// @param expectedServers the cluster's size; 0 if it isn't known
+/// @param instanceId of its EC2 instance; empty text if it isn't known
+/// @param jitter a random number from 0 to 1, so that the agents of a fleet don't all act at once
+public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter) {
+
+    public static AgentProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
+        Set<Duty> duties = EnumSet.noneOf(Duty.class);
+        for (Feature feature : Feature.of(role, settings)) {
+            switch (feature) {
+                case LAUNCH_HOOK -> duties.add(Duty.LAUNCH_HOOK);
+                case RECOVERY -> duties.add(Duty.QUORUM);
+                case REJOIN -> duties.add(Duty.REJOIN);
+                case SNAPSHOTS -> duties.add(Duty.SNAPSHOT);
+                case LEAVE -> {
+                    if (settings.hooks().termination().isPresent()) {
+                        duties.add(Duty.TERMINATION_HOOK);
+                    }
+                }
+            }
+        }
+        if (discovery.searchesByTag() && !discovery.hasOwnPace()) {
+            duties.add(Duty.FIRST_JOIN);
+        }
+        return new AgentProfile(role, duties, settings.agent().bootstrapExpect().orElse(0), instanceId, Math.random());
+    }
+
+    public boolean has(Duty duty) {
+        return duties.contains(duty);
+    }
+
+    public boolean isServer() {
+        return role == AgentRole.SERVER;
+    }
+}

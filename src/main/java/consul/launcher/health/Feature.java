@@ -1,0 +1,95 @@
+package consul.launcher.health;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.LeaveMode;
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.AclRule;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// A feature that uses the agent's API, with the ACL rules that it needs.
+public enum Feature {
+    LEAVE("leaving at the end of the instance"),
+    LAUNCH_HOOK("completing the launch hook"),
+    RECOVERY("quorum recovery"),
+    REJOIN("finding lost servers by their tag"),
+    SNAPSHOTS("taking snapshots");
+
+    private static final String PLACE = "CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE";
+
+    private final String text;
+
+    Feature(String text) {
+        this.text = text;
+    }
+
+    private Set<AclRule> rules() {
+        return switch (this) {
+            case LEAVE -> EnumSet.of(AclRule.AGENT_READ, AclRule.AGENT_WRITE, AclRule.OPERATOR_READ);
+            case LAUNCH_HOOK -> EnumSet.of(AclRule.AGENT_READ, AclRule.OPERATOR_READ);
+            case RECOVERY -> EnumSet.of(AclRule.AGENT_READ, AclRule.NODE_READ);
+            case REJOIN -> EnumSet.of(AclRule.AGENT_READ, AclRule.AGENT_WRITE, AclRule.NODE_READ);
+            case SNAPSHOTS -> EnumSet.of(AclRule.ACL_WRITE);
+        };
+    }
+
+    /// The remedy for a token without these rules.
+    public static final String REMEDY = "set " + PLACE + " to a token with the rules in docs/guide.md";
+
+    /// The features that are on for an agent.
+    public static Set<Feature> of(AgentRole role, Settings settings) {
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        if (role != AgentRole.DEV && settings.agent().tag().isPresent()) {
+            features.add(REJOIN);
+        }
+        if (role != AgentRole.SERVER) {
+            return features;
+        }
+        if (settings.agent().leave() != LeaveMode.NEVER) {
+            features.add(LEAVE);
+        }
+        if (settings.hooks().launch().isPresent()) {
+            features.add(LAUNCH_HOOK);
+        }
+        if (settings.recovery().mode() != RecoveryMode.OFF) {
+            features.add(RECOVERY);
+        }
+        if (settings.snapshot().location().isPresent()) {
+            features.add(SNAPSHOTS);
+        }
+        return features;
+    }
+
+    /// All rules that these need.
+    public static Set<AclRule> rules(Collection<Feature> features) {
+        Set<AclRule> all = EnumSet.noneOf(AclRule.class);
+        features.forEach(feature -> all.addAll(feature.rules()));
+        return all;
+    }
+
+    /// Which of them can't work, and for lack of which rule, in one line.
+    public static String withoutRules(Collection<Feature> features, Set<AclRule> lacking) {
+        List<String> each = new ArrayList<>();
+        for (Feature feature : features) {
+            List<String> missing = feature.rules().stream()
+                    .filter(lacking::contains)
+                    .map(AclRule::text)
+                    .toList();
+            if (!missing.isEmpty()) {
+                each.add(feature.text + " needs " + String.join(", ", missing));
+            }
+        }
+        return "the launcher's token lacks rules: " + String.join("; ", each);
+    }
+
+    /// As above, where Consul doesn't know the token.
+    public static String withUnknownToken(Collection<Feature> features) {
+        return "Consul doesn't know the launcher's token: "
+                + String.join(
+                        ", ", features.stream().map(feature -> feature.text).toList()) + " can't work";
+    }
+}

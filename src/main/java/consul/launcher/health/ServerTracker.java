@@ -1,0 +1,98 @@
+package consul.launcher.health;
+
+import consul.launcher.config.Log;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.health.Health.Servers;
+import consul.launcher.protocol.Duty;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Keeps the list of the servers that the own agent knows, and notices when it changes.
+final class ServerTracker {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final Duration LEADERLESS_INTERVAL = Duration.ofSeconds(2);
+
+    /// Consul logs each refusal as an error.
+    private static final Duration DENIED_INTERVAL = Duration.ofMinutes(1);
+
+    /// The catalog shows what gossip can miss: a server that has moved to another instance and kept its address.
+    private static final Duration CATALOG_INTERVAL = Duration.ofMinutes(5);
+
+    private final AgentProfile profile;
+    private final Agents agents;
+    private final InstantSource clock;
+    private final Log log;
+
+    private Timed<Servers> servers;
+    private boolean hadLeader;
+    private Instant nextList = Instant.MIN;
+    private Instant nextCatalogRead = Instant.MIN;
+
+    ServerTracker(AgentProfile profile, Agents agents, InstantSource clock, Log log) {
+        this.profile = profile;
+        this.agents = agents;
+        this.clock = clock;
+        this.log = log.withoutRepetitions();
+        this.servers = new Timed<>(Servers.UNKNOWN, clock.instant());
+    }
+
+    Timed<Servers> current() {
+        return servers;
+    }
+
+    void update(AgentStatus status) {
+        Instant now = clock.instant();
+        boolean isDue = status.hasLeader() != hadLeader || !now.isBefore(nextList);
+        hadLeader = status.hasLeader();
+        if (!isDue || !isNeeded(status)) {
+            return;
+        }
+        ApiAnswer<List<Member>> answer = agents.servers();
+        if (answer instanceof ApiAnswer.Ok(List<Member> listed)) {
+            nextList = now.plus(status.hasLeader() ? INTERVAL : LEADERLESS_INTERVAL);
+            Set<Member> members = Set.copyOf(listed);
+            servers = servers.update(new Servers(true, members, instancesOf(members, status)), now);
+        } else if (answer instanceof ApiAnswer.Denied) {
+            nextList = now.plus(DENIED_INTERVAL);
+            servers = servers.update(Servers.UNKNOWN, now);
+            if (!status.hasLeader() && servers.hasLasted(DENIED_INTERVAL, now)) {
+                log.info("no leader, and the own agent can't be asked for its members: " + answer.describe());
+            }
+        }
+    }
+
+    private boolean isNeeded(AgentStatus status) {
+        if (!status.hasLeader()) {
+            return profile.has(Duty.FIRST_JOIN) || profile.has(Duty.REJOIN);
+        }
+        boolean mayBeAlone = profile.isServer() && profile.has(Duty.REJOIN) && profile.expectedServers() > 1;
+        return mayBeAlone || learnsInstances();
+    }
+
+    private boolean learnsInstances() {
+        return profile.has(Duty.QUORUM) && !profile.instanceId().isEmpty();
+    }
+
+    private Map<String, String> instancesOf(Set<Member> members, AgentStatus status) {
+        boolean isDue =
+                !members.equals(servers.state().members()) || !clock.instant().isBefore(nextCatalogRead);
+        if (!isDue || !status.hasLeader() || !learnsInstances()) {
+            return servers.state().instances();
+        }
+        nextCatalogRead = clock.instant().plus(CATALOG_INTERVAL);
+        Map<String, String> instances = new HashMap<>();
+        for (Member member : members) {
+            agents.registeredInstance(member).ifPresent(id -> instances.put(member.name(), id));
+        }
+        return instances;
+    }
+}

@@ -1,0 +1,117 @@
+package consul.launcher.health;
+
+import consul.launcher.health.Health.Leader;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Need.Cause;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides which duties an agent's health calls for. Pure. Without a need, no operator runs.
+public record WakeRule(AgentProfile agent, Health health) {
+
+    /// Consul's own first search has succeeded or failed by then.
+    private static final Duration FIRST_JOIN_DELAY = Duration.ofSeconds(2);
+
+    /// After this time Consul's own retries and the slower rejoin go on alone.
+    private static final Duration FIRST_JOIN_LIMIT = Duration.ofMinutes(2);
+
+    /// An ordinary election is over by then.
+    private static final Duration REJOIN_DELAY = Duration.ofSeconds(20);
+
+    private static final Duration REJOIN_JITTER = Duration.ofSeconds(5);
+
+    /// Short, since the possible loss of data counts until EC2 is first asked. A handover takes less.
+    private static final Duration LOST_LEADER_DELAY = Duration.ofSeconds(1);
+
+    /// The time for a restarted server to find its cluster.
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+
+    /// The time for new servers to form a cluster. They have nothing to lose meanwhile.
+    private static final Duration FORMING_DELAY = Duration.ofSeconds(15);
+
+    public Map<Duty, Need> needs() {
+        Map<Duty, Need> needs = new EnumMap<>(Duty.class);
+        for (Duty duty : agent.duties()) {
+            need(duty).ifPresent(need -> needs.put(duty, need));
+        }
+        return needs;
+    }
+
+    private Optional<Need> need(Duty duty) {
+        if (health.isTerminating() && duty != Duty.TERMINATION_HOOK && duty != Duty.SNAPSHOT) {
+            return Optional.empty();
+        }
+        return switch (duty) {
+            case FIND_SERVERS -> Optional.empty();
+            case FIRST_JOIN -> firstJoin();
+            case REJOIN -> rejoin();
+            case QUORUM -> health.hasLeader() ? survey() : outage();
+            case SNAPSHOT -> when(health.leader().state() == Leader.SELF, Cause.LEADING, health.leader());
+            case LAUNCH_HOOK ->
+                when(health.instance().state() == Health.Instance.IN_SERVICE, Cause.IN_SERVICE, health.instance());
+            case TERMINATION_HOOK -> terminationHook();
+        };
+    }
+
+    private Optional<Need> firstJoin() {
+        boolean isStarting = health.leader().state() == Leader.NOT_YET
+                && health.isLeaderlessFor(FIRST_JOIN_DELAY)
+                && !health.isLeaderlessFor(FIRST_JOIN_LIMIT);
+        return when(isStarting && seesFewerServersThan(serversToJoin()), Cause.STARTING, health.leader());
+    }
+
+    /// How many living servers a starting agent is to see, itself included.
+    private int serversToJoin() {
+        if (!agent.isServer()) {
+            return 1;
+        }
+        return agent.expectedServers() > 0 ? agent.expectedServers() : 2;
+    }
+
+    private Optional<Need> rejoin() {
+        Duration delay = REJOIN_DELAY.plusMillis((long) (REJOIN_JITTER.toMillis() * agent.jitter()));
+        if (health.hasLeader()) {
+            // New servers may have given up looking for this one while it couldn't be reached.
+            boolean isAlone = agent.isServer() && agent.expectedServers() > 1 && seesFewerServersThan(2);
+            return when(isAlone && health.servers().hasLasted(delay, health.now()), Cause.ALONE, health.servers());
+        }
+        // A client leaves the search to any living server, or each outage would start a JVM on every instance.
+        boolean mustSearch = agent.isServer() || seesFewerServersThan(1);
+        return when(mustSearch && health.isLeaderlessFor(delay), Cause.NO_LEADER, health.leader());
+    }
+
+    /// The servers' instances must be learnt while they live, and the report of an outage must be closed.
+    private Optional<Need> survey() {
+        boolean isOnEc2 = !agent.instanceId().isEmpty();
+        boolean serversAreNewer =
+                health.servers().since().isAfter(health.leader().since());
+        Timed<?> lastChange = serversAreNewer ? health.servers() : health.leader();
+        return when(isOnEc2 || health.hasReport(), Cause.SERVERS_CHANGED, lastChange);
+    }
+
+    private Optional<Need> outage() {
+        if (health.leader().state() == Leader.LOST) {
+            return when(health.isLeaderlessFor(LOST_LEADER_DELAY), Cause.NO_LEADER, health.leader());
+        }
+        if (health.logCompleteAt().isPresent()) {
+            return when(health.isLeaderlessFor(RESTART_DELAY), Cause.NO_LEADER, health.leader());
+        }
+        return when(health.isLeaderlessFor(FORMING_DELAY), Cause.STARTING, health.leader());
+    }
+
+    private Optional<Need> terminationHook() {
+        Cause cause = health.instance().state() == Health.Instance.LEFT ? Cause.LEFT : Cause.TERMINATING;
+        return when(health.isTerminating(), cause, health.instance());
+    }
+
+    private boolean seesFewerServersThan(int count) {
+        return health.servers().state().fewerAliveThan(count);
+    }
+
+    private static Optional<Need> when(boolean condition, Cause cause, Timed<?> origin) {
+        return condition ? Optional.of(new Need(cause, origin.since())) : Optional.empty();
+    }
+}

@@ -1,0 +1,62 @@
+package consul.launcher.operator;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.config.Settings;
+import consul.launcher.json.JsonException;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Next;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.EnumMap;
+import java.util.Map;
+
+/// `consul-launcher operate`: does what its launcher calls for, until its standard input ends.
+///
+/// Each call runs on a thread of its own, so that the upload of a snapshot delays neither a lifecycle hook nor a
+/// recovery. The launcher never calls for a duty while its last call is running.
+public final class Operator {
+
+    private final LauncherLink launcher;
+    private final Log log;
+    private final Map<Duty, Task> tasks = new EnumMap<>(Duty.class);
+
+    public Operator(InputStream in, PrintStream out, Log log) {
+        this.launcher = new LauncherLink(in, out);
+        this.log = log;
+    }
+
+    /// Returns at once when the launcher dies, also during a step. The next launcher takes back what is left.
+    ///
+    /// @throws JsonException if the input isn't a launcher's
+    public void run(Settings settings) throws IOException, JsonException {
+        if (!(launcher.receive().orElse(null) instanceof Message.Assignment assignment)) {
+            return;
+        }
+        Thread.ofPlatform().daemon().name("heartbeat").start(launcher::sendHeartbeats);
+        TaskFactory factory = new TaskFactory(settings.with(assignment.variables()), assignment, launcher, log);
+        while (launcher.receive().orElse(null) instanceof Call call) {
+            Task task = tasks.computeIfAbsent(call.duty(), factory::create);
+            Step step = new Step(call, log);
+            Thread.ofPlatform().daemon().name(call.duty().label()).start(() -> perform(task, step));
+        }
+    }
+
+    private void perform(Task task, Step step) {
+        Next next = new Next.Retry();
+        try {
+            next = task.run(step);
+        } catch (RuntimeException | Error e) {
+            String line = ResourceLimits.explain(
+                    e, "a bug in the operator's duty '" + step.call().duty().label() + "'");
+            step.warn(line, line);
+        } finally {
+            launcher.send(step.reply(next));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package consul.launcher.operator;
+
+import consul.launcher.datadir.PauseLock;
+import consul.launcher.protocol.ConsulControl;
+import consul.launcher.protocol.Message;
+import java.io.IOException;
+
+/// Consul's process, which belongs to the launcher. The lock is held from before the stop until after the start.
+record RemoteConsul(LauncherLink launcher, PauseLock lock) implements ConsulControl {
+
+    @Override
+    public void stop() throws IOException {
+        if (!lock.tryTake()) {
+            throw new IOException("another process holds launcher/pause");
+        }
+        launcher.request(new Message.StopConsul());
+    }
+
+    @Override
+    public void startAsBefore() throws IOException {
+        start("");
+    }
+
+    @Override
+    public void startWithPlan(String hash) throws IOException {
+        start(hash);
+    }
+
+    private void start(String plan) throws IOException {
+        try {
+            launcher.request(new Message.StartConsul(plan));
+        } finally {
+            lock.release();
+        }
+    }
+}

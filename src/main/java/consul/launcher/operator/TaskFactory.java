@@ -1,0 +1,108 @@
+package consul.launcher.operator;
+
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Log;
+import consul.launcher.config.Origin;
+import consul.launcher.config.Settings;
+import consul.launcher.config.Sourced;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.ExpectedNode;
+import consul.launcher.datadir.PauseLock;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.NetworkMode;
+import consul.launcher.operator.aws.AutoScalingClient;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.hooks.HookTask;
+import consul.launcher.operator.join.FindServersTask;
+import consul.launcher.operator.join.FirstJoinTask;
+import consul.launcher.operator.join.RejoinTask;
+import consul.launcher.operator.join.ServerJoiner;
+import consul.launcher.operator.recovery.QuorumTask;
+import consul.launcher.operator.snapshot.SnapshotTask;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.ConsulControl;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.SteadyClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Makes the task for each duty. All tasks share one observer.
+final class TaskFactory {
+
+    private static final Duration API_TIMEOUT = Duration.ofSeconds(3);
+
+    /// The requests around a snapshot go through the raft log.
+    private static final Duration SNAPSHOT_API_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Settings settings;
+    private final Message.Assignment assignment;
+    private final LauncherLink launcher;
+    private final Log log;
+    private final RecoveryFiles files;
+    private final ConsulClient agent;
+    private final Observer observer;
+
+    TaskFactory(Settings settings, Message.Assignment assignment, LauncherLink launcher, Log log) {
+        this.settings = settings;
+        this.assignment = assignment;
+        this.launcher = launcher;
+        this.log = log;
+        this.files = new RecoveryFiles(settings.container().dataDirectory().value());
+        this.agent = ownAgent(API_TIMEOUT);
+        this.observer = new Observer(
+                assignment.instanceId(),
+                new ConsulAgents(agent, agent::at),
+                new Ec2Client(settings, this::identity, problem -> log.warn(problem.line())),
+                SteadyClock.withOrigin(assignment.clockOrigin()));
+    }
+
+    Task create(Duty duty) {
+        return switch (duty) {
+            case FIND_SERVERS -> new FindServersTask(observer);
+            case FIRST_JOIN -> new FirstJoinTask(joiner(), Math::random);
+            case REJOIN -> new RejoinTask(joiner(), Math::random);
+            case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
+            case TERMINATION_HOOK -> hook(settings.hooks().termination().orElseThrow());
+            case QUORUM -> new QuorumTask(settings.recovery(), observer, files, consul(), log);
+            case SNAPSHOT -> new SnapshotTask(settings, ownAgent(SNAPSHOT_API_TIMEOUT), observer, files, log);
+        };
+    }
+
+    private ServerJoiner joiner() {
+        return new ServerJoiner(observer, agent, agent::at);
+    }
+
+    private Task hook(String name) {
+        AutoScalingClient group = new AutoScalingClient(settings, this::identity, observer.ec2());
+        return new HookTask(name, settings.agent().bootstrapExpect().orElse(0), agent, group::send, observer.clock());
+    }
+
+    private ConsulControl consul() {
+        return new RemoteConsul(launcher, new PauseLock(files.data()));
+    }
+
+    private ConsulClient ownAgent(Duration timeout) {
+        ConsulApiSettings api = settings.consulApi();
+        ExpectedNode node = new ExpectedNode(known(assignment.nodeId()), files.data());
+        // The launcher logs what is wrong with the token's file.
+        return ConsulClient.own(AgentLocator.api(api, List.of()), api, node, timeout, _ -> {});
+    }
+
+    private Identity identity() {
+        Origin origin = Origin.metadata("the launcher");
+        Optional<Sourced<String>> instanceId = known(assignment.instanceId()).map(id -> new Sourced<>(id, origin));
+        Optional<Sourced<String>> region = known(assignment.region()).map(name -> new Sourced<>(name, origin));
+        return new Identity(instanceId, Optional.empty(), region, Map.of(), NetworkMode.UNKNOWN);
+    }
+
+    private static Optional<String> known(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+}

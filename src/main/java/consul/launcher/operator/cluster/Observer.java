@@ -1,0 +1,112 @@
+package consul.launcher.operator.cluster;
+
+import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Gathers facts from the own agent, from EC2 and from the other agents. Changes nothing, and concludes nothing.
+///
+/// @param instanceId of the own EC2 instance; empty text if it isn't known
+public record Observer(String instanceId, Agents agents, Ec2InstanceLookup ec2, InstantSource clock) {
+
+    /// How long EC2 and the other agents have to answer. EC2 usually needs well under a second.
+    public record Limits(Duration ec2, Duration agents) {
+        public static final Limits USUAL = new Limits(Duration.ofSeconds(15), Duration.ofSeconds(12));
+        public static final Limits CONSUL_STOPPED = new Limits(Duration.ofSeconds(8), Duration.ofSeconds(6));
+    }
+
+    public OwnAgent lookAtOwnAgent() {
+        ApiAnswer<List<Member>> members = agents.members();
+        return new OwnAgent(agents.self(), members);
+    }
+
+    /// The instances with the servers' tag.
+    public DescribeInstancesResult lookAtInstances() {
+        return ec2.tagged(Limits.USUAL.ec2());
+    }
+
+    /// Asks EC2, and then every agent that could hold raft state.
+    ///
+    /// @param knownInstances further instances whose state is wanted; a name that is no instance id is left out
+    public ClusterFacts look(OwnAgent own, Set<String> knownInstances, Limits limits) {
+        return lookAtAgents(own, lookAtEc2(own, knownInstances, limits), limits);
+    }
+
+    /// The first half of [#look].
+    public Ec2Round lookAtEc2(OwnAgent own, Set<String> knownInstances, Limits limits) {
+        Instant end = clock.instant().plus(limits.ec2());
+        DescribeInstancesResult tagged = ec2.tagged(limits.ec2());
+
+        Set<String> ids = new TreeSet<>(knownInstances);
+        ids.add(instanceId);
+        instancesOf(tagged).forEach(instance -> ids.add(instance.id()));
+        own.servers().forEach(server -> ids.add(server.name()));
+        // EC2 refuses a whole request for one malformed id.
+        ids.removeIf(name -> !InstanceId.isOne(name));
+
+        Duration left = Duration.between(clock.instant(), end);
+        DescribeInstancesResult byId;
+        if (tagged instanceof AwsFailure failure && failure.kind() == AwsFailure.Kind.UNREACHABLE) {
+            byId = failure;
+        } else if (left.isPositive()) {
+            byId = ec2.byIds(ids, left);
+        } else {
+            byId = AwsFailure.incomplete("EC2 took longer than " + limits.ec2().toSeconds() + " s to answer");
+        }
+        return new Ec2Round(clock.instant(), byId, tagged);
+    }
+
+    /// The second half of [#look].
+    public ClusterFacts lookAtAgents(OwnAgent own, Ec2Round round, Limits limits) {
+        Map<String, String> others = namesByAddress(own, round);
+        List<AgentReport> answers = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>(own.refusals());
+        agents.ask(others.keySet(), limits.agents()).forEach((address, answer) -> {
+            if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
+                answers.add(report);
+            } else if (answer instanceof ApiAnswer.Denied(String rule)) {
+                refusals.add(new Refusal(others.getOrDefault(address, address), rule));
+            }
+        });
+        return new ClusterFacts(clock.instant(), instanceId, own, round, answers, refusals);
+    }
+
+    /// The instances with the tag and the living servers in gossip, without the own one.
+    private Map<String, String> namesByAddress(OwnAgent own, Ec2Round round) {
+        Map<String, String> names = new TreeMap<>();
+        for (Ec2Instance instance : instancesOf(round.tagged())) {
+            if (instance.address().isPresent() && !instance.id().equals(instanceId)) {
+                names.put(instance.address().get(), instance.id());
+            }
+        }
+        for (Member server : own.servers()) {
+            if (server.isLiveServer()) {
+                names.put(server.address(), server.name());
+            }
+        }
+        if (own.self() instanceof ApiAnswer.Ok(AgentReport self)) {
+            names.remove(Member.host(self.address()));
+        }
+        return names;
+    }
+
+    private static List<Ec2Instance> instancesOf(DescribeInstancesResult result) {
+        return result instanceof Instances found ? found.all() : List.of();
+    }
+}

@@ -1,0 +1,30 @@
+package consul.launcher.operator.cluster;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the own agent says of itself and of its gossip pool.
+public record OwnAgent(ApiAnswer<AgentReport> self, ApiAnswer<List<Member>> members) {
+
+    private static final String NAME = "this server's agent";
+
+    /// None if the agent didn't list them.
+    public List<Member> servers() {
+        List<Member> all = members.toOptional().orElse(List.of());
+        return all.stream().filter(Member::isServer).toList();
+    }
+
+    public List<Refusal> refusals() {
+        List<Refusal> refusals = new ArrayList<>();
+        if (self instanceof ApiAnswer.Denied(String rule)) {
+            refusals.add(new Refusal(NAME, rule));
+        }
+        if (members instanceof ApiAnswer.Denied(String rule)) {
+            refusals.add(new Refusal(NAME, rule));
+        }
+        return refusals;
+    }
+}

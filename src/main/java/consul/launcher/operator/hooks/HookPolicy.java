@@ -1,0 +1,71 @@
+package consul.launcher.operator.hooks;
+
+import consul.launcher.consul.AutopilotServer;
+import consul.launcher.operator.aws.AutoScalingClient.Operation;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.protocol.Need;
+import java.time.Duration;
+import java.util.List;
+
+/// Decides what an autoscaling group is told that waits for a server's instance. Pure.
+///
+/// A group replaces instances faster than raft makes voters of the new servers. So it has to wait until the cluster
+/// can survive the loss of the next server. A launch is never abandoned: once the heartbeats end, the hook's default
+/// result decides.
+final class HookPolicy {
+
+    /// As long as a group waits by default without any heartbeat. A server that isn't ready by then needs a person.
+    static final Duration LONGEST_WAIT = Duration.ofHours(1);
+
+    /// A smaller cluster can never survive a loss.
+    private static final int SMALLEST_REDUNDANT_CLUSTER = 3;
+
+    /// @param reason for the log
+    record Answer(Operation operation, String reason) {}
+
+    private HookPolicy() {}
+
+    /// @param servers as the leader's autopilot sees them; empty if that isn't known
+    /// @param expected how many servers the cluster is to have; 0 if that isn't known
+    static Decision<Answer> launching(List<AutopilotServer> servers, String ownId, int expected, Duration waited) {
+        List<AutopilotServer> voters =
+                servers.stream().filter(AutopilotServer::voter).toList();
+        List<AutopilotServer> healthy =
+                voters.stream().filter(AutopilotServer::healthy).toList();
+        if (!includes(voters, ownId)) {
+            return keepWaiting("this server is no voter yet", waited);
+        }
+        if (!includes(healthy, ownId)) {
+            return keepWaiting("this server isn't healthy yet", waited);
+        }
+        boolean survivesLoss = healthy.size() - 1 > voters.size() / 2;
+        boolean shouldSurviveLoss = expected == 0 || expected >= SMALLEST_REDUNDANT_CLUSTER;
+        if (shouldSurviveLoss && !survivesLoss) {
+            String count = healthy.size() + " healthy voters of " + voters.size();
+            return keepWaiting("with " + count + " the cluster can't bear the loss of one", waited);
+        }
+        return complete("this server is a healthy voter of " + voters.size());
+    }
+
+    static Decision<Answer> terminating(Need.Cause cause, Duration waited) {
+        if (cause == Need.Cause.LEFT) {
+            return complete("this server has left the cluster");
+        }
+        return keepWaiting("this server hasn't left the cluster yet", waited);
+    }
+
+    private static boolean includes(List<AutopilotServer> servers, String id) {
+        return servers.stream().anyMatch(server -> server.id().equals(id));
+    }
+
+    private static Decision<Answer> complete(String reason) {
+        return new Decision.Do<>(new Answer(Operation.COMPLETE, reason));
+    }
+
+    private static Decision<Answer> keepWaiting(String reason, Duration waited) {
+        if (waited.compareTo(LONGEST_WAIT) >= 0) {
+            return new Decision.Nothing<>(reason + ", after " + LONGEST_WAIT.toMinutes() + " minutes");
+        }
+        return new Decision.Do<>(new Answer(Operation.HEARTBEAT, reason));
+    }
+}

@@ -1,0 +1,121 @@
+package consul.launcher.operator.hooks;
+
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.AutopilotServer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.operator.aws.AutoScalingClient.Operation;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Next;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Answers one lifecycle hook as the [HookPolicy] decides. Only the group's answers tell whether it waits, so a new
+/// process goes on where the last one ended.
+public final class HookTask implements Task {
+
+    /// A hook's heartbeat timeout is at least 30 s.
+    private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(20);
+
+    /// A group may begin to wait for a new instance after that has started, but no later than this.
+    private static final Duration LATEST_LAUNCH = Duration.ofMinutes(2);
+
+    /// After the last heartbeat the group still waits for the hook's timeout, which is at most two hours.
+    private static final Duration LATEST_COMPLETION = HookPolicy.LONGEST_WAIT.plusHours(2);
+
+    public interface Group {
+        /// Returns whether the group waits because of this hook.
+        boolean send(Operation operation, String hook) throws AwsException;
+    }
+
+    private final String hook;
+    private final int expectedServers;
+    private final ConsulClient agent;
+    private final Group group;
+    private final InstantSource clock;
+
+    private @Nullable Operation lastSent;
+    private Instant nextRepeat = Instant.MIN;
+
+    /// @param expectedServers the cluster's size; 0 if it isn't known
+    public HookTask(String hook, int expectedServers, ConsulClient agent, Group group, InstantSource clock) {
+        this.hook = hook;
+        this.expectedServers = expectedServers;
+        this.agent = agent;
+        this.group = group;
+        this.clock = clock;
+    }
+
+    @Override
+    public Next run(Step step) {
+        Duration waited = Duration.between(step.need().since(), clock.instant());
+        Decision<HookPolicy.Answer> decision = isLaunch(step)
+                ? decideLaunch(waited)
+                : HookPolicy.terminating(step.need().cause(), waited);
+        if (decision instanceof Decision.Do(HookPolicy.Answer answer)) {
+            return send(answer, waited, step);
+        }
+        if (decision instanceof Decision.Nothing(String why, String _)) {
+            step.info(name(step) + " gets no more heartbeats, and its default result decides: " + why);
+        }
+        return isLaunch(step) ? repeatUntil(LATEST_COMPLETION, waited) : new Next.Done();
+    }
+
+    private Decision<HookPolicy.Answer> decideLaunch(Duration waited) {
+        // Without a leader Consul holds the request for the servers' health, and logs an error.
+        String leader = agent.leader().toOptional().orElse("");
+        if (!leader.isEmpty()
+                && agent.autopilotHealth() instanceof ApiAnswer.Ok(List<AutopilotServer> servers)
+                && agent.nodeId() instanceof ApiAnswer.Ok(String ownId)) {
+            return HookPolicy.launching(servers, ownId, expectedServers, waited);
+        }
+        return HookPolicy.launching(List.of(), "", expectedServers, waited);
+    }
+
+    /// Sends a new answer at once, and the same one every 20 s.
+    private Next send(HookPolicy.Answer answer, Duration waited, Step step) {
+        if (answer.operation() == lastSent && clock.instant().isBefore(nextRepeat)) {
+            return Next.NEXT_POLL;
+        }
+        lastSent = answer.operation();
+        nextRepeat = clock.instant().plus(REPEAT_INTERVAL);
+        boolean groupWaits;
+        try {
+            groupWaits = group.send(answer.operation(), hook);
+        } catch (AwsException e) {
+            step.warn(
+                    e.failure.detail(),
+                    name(step) + " can't be answered, and its default result decides when its time is over: "
+                            + e.getMessage());
+            return repeatUntil(HookPolicy.LONGEST_WAIT, waited);
+        }
+        if (!groupWaits) {
+            // A termination may first wait for a load balancer, or for the end of a Spot notice.
+            return repeatUntil(isLaunch(step) ? LATEST_LAUNCH : HookPolicy.LONGEST_WAIT, waited);
+        }
+        if (answer.operation() == Operation.COMPLETE) {
+            step.info(name(step) + " completed: " + answer.reason());
+            return new Next.Done();
+        }
+        step.info(name(step) + " not completed yet: " + answer.reason());
+        return Next.NEXT_POLL;
+    }
+
+    private static Next repeatUntil(Duration limit, Duration waited) {
+        return waited.compareTo(limit) > 0 ? new Next.Done() : Next.NEXT_POLL;
+    }
+
+    private static boolean isLaunch(Step step) {
+        return step.call().duty() == Duty.LAUNCH_HOOK;
+    }
+
+    private String name(Step step) {
+        return step.call().duty().label() + " " + hook;
+    }
+}

@@ -1,0 +1,51 @@
+package consul.launcher.operator.join;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.task.Decision;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Decides which of the tagged instances an agent is joined to. Pure.
+final class JoinPolicy {
+
+    /// One living server is enough, since gossip does the rest. Some of those listed may be shutting down.
+    private static final int MAX_JOINS = 5;
+
+    private JoinPolicy() {}
+
+    /// Picks running instances that gossip knows as alive neither by address nor by name. EC2 shows an instance's
+    /// first address, which may not be the one that its agent advertises.
+    static Decision<List<Ec2Instance>> decide(
+            String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged) {
+        Set<String> known = new HashSet<>();
+        known.add(instanceId);
+        known.add(Member.host(self.address()));
+        for (Member member : members) {
+            if (member.status() == Member.Status.ALIVE) {
+                known.add(member.name());
+                known.add(member.address());
+            }
+        }
+        List<Ec2Instance> unknown = tagged.stream()
+                .filter(instance -> instance.state() == Ec2Instance.State.RUNNING
+                        && instance.address().isPresent())
+                .filter(instance -> !known.contains(instance.id()))
+                .filter(instance -> !known.contains(instance.address().orElseThrow()))
+                .limit(MAX_JOINS)
+                .toList();
+        if (unknown.isEmpty()) {
+            return new Decision.Nothing<>("gossip knows every running instance with the tag");
+        }
+        return new Decision.Do<>(unknown);
+    }
+
+    /// Whether a server with raft state may join another one. The leader of another cluster would overwrite its log,
+    /// so the other server must count this one among its peers, or have no cluster yet.
+    static boolean mayJoin(AgentReport self, String othersLeader, List<String> othersPeers) {
+        boolean otherIsBlank = othersPeers.isEmpty() && othersLeader.isEmpty();
+        return otherIsBlank || othersPeers.contains(self.address());
+    }
+}

@@ -1,0 +1,35 @@
+package consul.launcher.operator.join;
+
+import consul.launcher.config.Durations;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+
+/// Finds the servers again for an agent that has lost them. Consul's own retry-join ends for good with its first
+/// success, and joining itself counts as one (hashicorp/consul#2868, #3722, #5516).
+///
+/// @param chance a random number from 0 to 1
+public record RejoinTask(ServerJoiner joiner, DoubleSupplier chance) implements Task {
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
+
+    /// A fleet that has lost its servers must not be throttled by EC2.
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+    @Override
+    public Next run(Step step) {
+        String why = step.need().cause() == Need.Cause.ALONE ? "no other server in sight" : "no leader";
+        joiner.join(why, joiner.observer()::lookAtInstances, step);
+        Duration pause =
+                Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, step.call().earlierCalls());
+        return new Next.After(withJitter(pause, chance.getAsDouble()));
+    }
+
+    /// A time between half of the pause and all of it.
+    static Duration withJitter(Duration pause, double chance) {
+        return Duration.ofMillis((long) (pause.toMillis() * (0.5 + chance / 2)));
+    }
+}

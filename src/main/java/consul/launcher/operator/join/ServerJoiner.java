@@ -1,0 +1,92 @@
+package consul.launcher.operator.join;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.cluster.OwnAgent;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Joins the agent, by its API, to the instances that the [JoinPolicy] picks.
+///
+/// @param opener makes the client for another agent at an address
+public record ServerJoiner(Observer observer, ConsulClient agent, Function<String, ConsulClient> opener) {
+
+    /// No further join is begun after this time.
+    private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(8);
+
+    /// @param why begins each line of the log
+    /// @param tagged is asked only if the agent answers
+    void join(String why, Supplier<DescribeInstancesResult> tagged, Step step) {
+        OwnAgent own = observer.lookAtOwnAgent();
+        if (!(own.members() instanceof ApiAnswer.Ok(List<Member> members))) {
+            step.info(why + ", and the own agent can't be asked for its members: "
+                    + own.members().describe());
+            return;
+        }
+        if (!(own.self() instanceof ApiAnswer.Ok(AgentReport self))) {
+            step.info(why + ", and the own agent can't be asked about itself: "
+                    + own.self().describe());
+            return;
+        }
+        switch (tagged.get()) {
+            case AwsFailure failure ->
+                step.warn(failure.detail(), why + ", and the servers can't be looked for: " + failure.message());
+            case Instances found -> {
+                Decision<List<Ec2Instance>> decision =
+                        JoinPolicy.decide(observer.instanceId(), self, members, found.all());
+                if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
+                    step.info(why + ": " + joinEach(unknown, self));
+                }
+            }
+        }
+    }
+
+    /// Returns the outcome, for the log.
+    private String joinEach(List<Ec2Instance> instances, AgentReport self) {
+        List<String> joined = new ArrayList<>();
+        List<String> failed = new ArrayList<>();
+        Instant end = observer.clock().instant().plus(MAX_JOIN_TIME);
+        for (Ec2Instance instance : instances) {
+            if (observer.clock().instant().isAfter(end)) {
+                break;
+            }
+            String address = instance.address().orElseThrow();
+            String name = instance.id() + " at " + address;
+            if (!self.raft().isBlank() && !isOfThisCluster(address, self)) {
+                failed.add(name + ", is of another cluster or doesn't say");
+                continue;
+            }
+            // The gossip port is assumed to be the same in the whole cluster.
+            switch (agent.join(Member.hostAndPort(address, self.node().gossipPort()))) {
+                case ApiAnswer.Ok<String> _ -> joined.add(name);
+                case ApiAnswer.Denied(String rule) -> failed.add(name + ", needs " + rule);
+                default -> failed.add(name);
+            }
+        }
+        if (joined.isEmpty()) {
+            return "found by tag, but can't join: " + String.join("; ", failed);
+        }
+        return "joined " + String.join(", ", joined) + ", found by tag";
+    }
+
+    /// Asks only what needs no token, since a new server doesn't know any yet.
+    private boolean isOfThisCluster(String address, AgentReport self) {
+        ConsulClient other = opener.apply(address);
+        return other.leader() instanceof ApiAnswer.Ok(String leader)
+                && other.peers() instanceof ApiAnswer.Ok(List<String> peers)
+                && JoinPolicy.mayJoin(self, leader, peers);
+    }
+}

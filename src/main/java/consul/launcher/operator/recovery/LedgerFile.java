@@ -1,0 +1,66 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Log;
+import consul.launcher.datadir.DataFiles.DamagedFileException;
+import consul.launcher.datadir.RecoveryFiles;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The current [RecoveryLedger], written to the data directory at each change.
+final class LedgerFile {
+
+    private static final String SET_ASIDE = RecoveryFiles.LEDGER + ".unreadable";
+
+    private final RecoveryFiles files;
+    private final Log log;
+
+    private RecoveryLedger ledger = RecoveryLedger.EMPTY;
+    private boolean saved = true;
+
+    LedgerFile(RecoveryFiles files, Log log) {
+        this.files = files;
+        this.log = log.withoutRepetitions();
+    }
+
+    /// @throws DamagedFileException if the file is no ledger
+    static RecoveryLedger read(RecoveryFiles files) throws IOException {
+        Optional<String> text = files.files().read(RecoveryFiles.LEDGER);
+        return text.isEmpty() ? RecoveryLedger.EMPTY : RecoveryLedger.read(text.get());
+    }
+
+    /// Reads the file. A damaged one is set aside, and everything is proven again.
+    void load(Instant now) throws IOException {
+        try {
+            ledger = read(files).asOf(now);
+        } catch (DamagedFileException e) {
+            files.files().rename(RecoveryFiles.LEDGER, SET_ASIDE);
+            log.warn("the proofs of death in " + files.path(RecoveryFiles.LEDGER) + " can't be read (" + e.getMessage()
+                    + "): they are set aside as " + files.path(SET_ASIDE) + " and gathered anew");
+        }
+    }
+
+    RecoveryLedger get() {
+        return ledger;
+    }
+
+    /// If the file can't be written, that is tried again at each call.
+    void set(RecoveryLedger changed) {
+        if (saved && changed.equals(ledger)) {
+            return;
+        }
+        ledger = changed;
+        try {
+            files.write(RecoveryFiles.LEDGER, changed.text());
+            saved = true;
+        } catch (IOException e) {
+            saved = false;
+            log.warn("the proofs of death can't be kept: " + e.getMessage());
+        }
+    }
+
+    /// False while the end of this process would lose something.
+    boolean isSaved() {
+        return saved;
+    }
+}

@@ -1,0 +1,93 @@
+package consul.launcher.operator.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What the operator has decided last about an outage: the file `launcher/report`.
+///
+/// @param decidesAt the end of the confirmation time; empty once there is a decision
+/// @param plan its hash, if the decision is a plan
+/// @param text the decision, for people
+public record OutageReport(
+        Instant at,
+        Optional<Instant> leaderlessSince,
+        Optional<Instant> decidesAt,
+        Optional<String> plan,
+        String text) {
+
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{12}");
+
+    /// Earlier releases wrote text: the time, perhaps a line `leaderless SINCE [DECIDES]`, and the decision.
+    private static final Pattern EARLIER_FORMAT = Pattern.compile(
+            "(?<at>\\S+)(?:\nleaderless (?<since>\\S+)(?: (?<decides>\\S+))?)?\n?(?<text>.*)", Pattern.DOTALL);
+
+    private static final Pattern EARLIER_PLAN = Pattern.compile("By hand: consul-launcher recovery apply (\\S{12})");
+
+    public OutageReport {
+        // The hash becomes part of file names, and Consul's user may write the report.
+        plan = plan.filter(HASH.asMatchPredicate());
+    }
+
+    public static Optional<OutageReport> read(RecoveryFiles files) throws IOException {
+        Optional<String> content = files.read(RecoveryFiles.REPORT);
+        if (content.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            String text = content.get();
+            return Optional.of(text.startsWith("{") ? fromJson(Json.parse(text)) : fromEarlierRelease(text));
+        } catch (JsonException | DateTimeException e) {
+            throw new IOException(files.path(RecoveryFiles.REPORT) + " is damaged", e);
+        }
+    }
+
+    void write(RecoveryFiles files) throws IOException {
+        ObjectNode json = Json.newObject().put("at", at.toString());
+        leaderlessSince.ifPresent(time -> json.put("leaderlessSince", time.toString()));
+        decidesAt.ifPresent(time -> json.put("decidesAt", time.toString()));
+        plan.ifPresent(hash -> json.put("plan", hash));
+        json.put("text", text);
+        files.write(RecoveryFiles.REPORT, json + "\n");
+    }
+
+    private static OutageReport fromJson(JsonNode json) throws JsonException {
+        return new OutageReport(
+                Instant.parse(Json.text(json, "at")),
+                time(json.path("leaderlessSince").textValue()),
+                time(json.path("decidesAt").textValue()),
+                json.optional("plan").map(JsonNode::asText),
+                Json.text(json, "text"));
+    }
+
+    private static OutageReport fromEarlierRelease(String content) {
+        Matcher parts = EARLIER_FORMAT.matcher(content);
+        if (!parts.matches()) {
+            throw new DateTimeException("it doesn't begin with a time");
+        }
+        Optional<String> plan = EARLIER_PLAN
+                .matcher(content)
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+        return new OutageReport(
+                Instant.parse(parts.group("at")),
+                time(parts.group("since")),
+                time(parts.group("decides")),
+                plan,
+                parts.group("text"));
+    }
+
+    private static Optional<Instant> time(@Nullable String text) {
+        return Optional.ofNullable(text).map(Instant::parse);
+    }
+}

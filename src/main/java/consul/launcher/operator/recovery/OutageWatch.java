@@ -1,0 +1,174 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Durations;
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.Member;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Need;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// One time without a leader. It watches the cluster for the confirmation time, then asks the [QuorumPolicy] again and
+/// again, and has a plan applied if the mode or a person says so.
+final class OutageWatch {
+
+    /// Between two looks during the confirmation time. The first "terminated" from EC2 bounds the loss.
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_PAUSE_AFTER_STOP = Duration.ofMinutes(32);
+
+    /// In the place of a plan's hash.
+    private static final String NO_ORDER = "";
+
+    private final RecoveryContext context;
+    private final Evidence evidence;
+    private final RecoveryReporter reporter;
+    private final RaftCheckpoint checkpoint;
+    private final PlanApplier applier;
+    private final Need need;
+    private final Instant confirmedAt;
+
+    private Instant nextLook = Instant.MIN;
+    private Instant nextDecision = Instant.MIN;
+    private int fruitlessDecisions;
+    private int stops;
+
+    private OutageWatch(
+            RecoveryContext context, Evidence evidence, RecoveryReporter reporter, PlanVerifier verifier, Need need) {
+        this.context = context;
+        this.evidence = evidence;
+        this.reporter = reporter;
+        this.checkpoint = new RaftCheckpoint(context.agents());
+        this.applier = new PlanApplier(context, evidence, reporter, verifier);
+        this.need = need;
+        this.confirmedAt =
+                evidence.sightings.watchedSince().plus(context.settings().confirmation());
+    }
+
+    /// The confirmation time begins now, since only an operator asks the other servers for their leader. For a server
+    /// that has never had a leader, the seconds in which its launcher waited for the cluster to form count too.
+    static OutageWatch begin(
+            RecoveryContext context, Evidence evidence, RecoveryReporter reporter, PlanVerifier verifier, Call call) {
+        Need need = call.need();
+        boolean wasForming = need.cause() == Need.Cause.STARTING && call.earlierCalls() == 0;
+        evidence.sightings.beginWatch(wasForming ? need.since() : context.now());
+        OutageWatch outage = new OutageWatch(context, evidence, reporter, verifier, need);
+        reporter.beginOutage(need.since(), outage.confirmedAt);
+        return outage;
+    }
+
+    boolean isAbout(Need other) {
+        return need.equals(other);
+    }
+
+    /// Called every second.
+    void poll() throws IOException {
+        Instant now = context.now();
+        evidence.sightings.polled(now);
+        boolean outlastsElection = !now.isBefore(need.since().plus(RecoverySettings.LEAST_CONFIRMATION));
+        if (outlastsElection && evidence.hasHadLeader()) {
+            checkpoint.take();
+        }
+
+        Optional<String> order = reporter.takeOrder();
+        if (order.isPresent()) {
+            decide(order.get());
+            reporter.refuseOrderUnlessApplied();
+        } else if (now.isBefore(confirmedAt)) {
+            lookIfDue(now);
+        } else if (!now.isBefore(nextDecision)) {
+            decide(NO_ORDER);
+        }
+    }
+
+    private void lookIfDue(Instant now) throws IOException {
+        if (!now.isBefore(nextLook)) {
+            nextLook = now.plus(LOOK_INTERVAL);
+            evidence.gather();
+        }
+    }
+
+    /// @param ordered the hash of the plan that a person wants applied
+    private void decide(String ordered) {
+        RecoveryFacts facts;
+        Decision<RecoveryPlan> decision;
+        try {
+            facts = evidence.gather();
+            decision = applier.decide(facts);
+        } catch (IOException | RuntimeException | Error e) {
+            reporter.failure(BlockedReason.NOT_GATHERED, "", e);
+            backOff();
+            return;
+        }
+        reporter.decision(decision, checkpoint.warning());
+
+        switch (decision) {
+            case Decision.Do(RecoveryPlan plan) -> onPlan(plan, ordered);
+            case Decision.Wait<RecoveryPlan> wait -> decideAgainBy(wait.until());
+            case Decision.Blocked<RecoveryPlan> blocked -> onBlocked(blocked, facts);
+            case Decision.Nothing<RecoveryPlan> _ -> backOff();
+        }
+    }
+
+    private void onPlan(RecoveryPlan plan, String ordered) {
+        if (applier.isAllowed(plan, ordered)) {
+            checkpoint.retryIfDenied();
+            boolean wasTried = applier.apply(plan, ordered);
+            if (wasTried) {
+                backOffAfterStop();
+            }
+        } else if (plan.isVoterHere()) {
+            backOff();
+        } else {
+            // The plan's voter restarts meanwhile, and wouldn't answer.
+            nextDecision = context.now().plus(LONGEST_PAUSE);
+        }
+    }
+
+    private void onBlocked(Decision<RecoveryPlan> blocked, RecoveryFacts facts) {
+        boolean isAuto = context.settings().mode() == RecoveryMode.AUTO;
+        boolean remembersDeadServers = !facts.members().stream().allMatch(Member::isLiveServer);
+        if (blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE)) {
+            decideAgainBy(nextProofAt(facts));
+        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && isAuto && remembersDeadServers) {
+            applier.restartToForgetDeadServers();
+            backOffAfterStop();
+        } else {
+            backOff();
+        }
+    }
+
+    /// When EC2's second "terminated" can complete the next proof of death.
+    private static Instant nextProofAt(RecoveryFacts facts) {
+        return facts.ledger().seen().values().stream()
+                .map(first -> first.plus(DeathProof.SPACING))
+                .filter(due -> due.isAfter(facts.ec2().at()))
+                .min(Instant::compareTo)
+                .orElse(Instant.MAX);
+    }
+
+    /// Where only time is missing, the cluster is still looked at every 5 s.
+    private void decideAgainBy(Instant latest) {
+        fruitlessDecisions = 0;
+        nextDecision = Collections.min(List.of(latest, context.now().plus(LOOK_INTERVAL)));
+    }
+
+    private void backOff() {
+        nextDecision = context.now().plus(Durations.backoff(LOOK_INTERVAL, LONGEST_PAUSE, fruitlessDecisions));
+        fruitlessDecisions++;
+    }
+
+    /// A cause that shows only while Consul is stopped must not stop it every minute. After a success there is a
+    /// leader, which ends this watch.
+    private void backOffAfterStop() {
+        nextDecision = context.now().plus(Durations.backoff(LONGEST_PAUSE, LONGEST_PAUSE_AFTER_STOP, stops));
+        stops++;
+    }
+}

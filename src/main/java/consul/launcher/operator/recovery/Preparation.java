@@ -1,0 +1,90 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Durations;
+import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.cluster.OwnAgent;
+import consul.launcher.protocol.Next;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/// Learns, while the cluster has a leader, what a recovery can't find out later: which instance each server runs on,
+/// and which instances were terminated, since EC2 forgets them after an hour.
+record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier verifier, CoverageLog coverage) {
+
+    private static final Duration FIRST_PROOF_PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONGEST_PROOF_PAUSE = Duration.ofMinutes(1);
+
+    private static final Duration FIRST_SURVEY_PAUSE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_SURVEY_PAUSE = Duration.ofMinutes(5);
+
+    /// Consul logs each refusal as an error.
+    private static final Duration DENIED_PAUSE = Duration.ofMinutes(2);
+
+    /// @param earlierRuns since the servers last changed
+    Next run(int earlierRuns) throws IOException {
+        adoptData();
+        OwnAgent own = evidence.askOwnAgent();
+        if (!(own.self() instanceof ApiAnswer.Ok(AgentReport self))) {
+            learnInstances(own, List.of());
+            return own.refusals().isEmpty() ? new Next.Retry() : new Next.After(DENIED_PAUSE);
+        }
+        ServerSurvey survey = ServerSurvey.take(context.agents(), self, own.servers());
+        learnInstances(own, survey.answers());
+        verifier.verifyInterruptedPlan(self);
+
+        // Without a tag nothing is recovered, whatever the servers say.
+        boolean hasTag = context.settings().tag().isPresent();
+        CoverageGaps gaps = hasTag ? survey.gaps(evidence.ledger.get()) : CoverageGaps.NONE;
+        coverage.update(gaps);
+
+        if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
+            evidence.gather();
+            return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));
+        }
+        if (!evidence.ledger.isSaved()) {
+            // Soon enough to keep this process, which alone has the ledger.
+            return new Next.After(FIRST_SURVEY_PAUSE);
+        }
+        if (evidence.ledger.get().completeAt().isEmpty() && gaps.silent().isEmpty()) {
+            // The launcher tells that time after its second poll. Only the ledger keeps it through a power failure.
+            return new Next.After(Durations.backoff(Duration.ofMillis(500), LONGEST_SURVEY_PAUSE, earlierRuns));
+        }
+        if (gaps.equals(CoverageGaps.NONE)) {
+            return new Next.Done();
+        }
+        // Gossip may not show when a server is restarted with a launcher, or a firewall is opened.
+        return new Next.After(Durations.backoff(FIRST_SURVEY_PAUSE, LONGEST_SURVEY_PAUSE, earlierRuns));
+    }
+
+    private void learnInstances(OwnAgent own, List<AgentReport> answers) {
+        LedgerFile ledger = evidence.ledger;
+        ledger.set(
+                evidence.instances.learn(ledger.get(), own.servers(), answers, context.agents()::registeredInstance));
+    }
+
+    /// Marks the data as this instance's, unless it belongs to an instance already.
+    private void adoptData() throws IOException {
+        if (!context.instanceId().isEmpty()
+                && context.files().read(RecoveryFiles.OWNER).isEmpty()) {
+            context.files().write(RecoveryFiles.OWNER, context.instanceId() + "\n");
+        }
+    }
+
+    /// That of a failed server's instance, or of an instance that a living server's disk has left.
+    private boolean mayHaveUnprovenDeath(Member server) {
+        RecoveryLedger ledger = evidence.ledger.get();
+        long unproven = ledger.namesOf(server.id().orElse("")).stream()
+                .filter(name -> InstanceId.isOne(name) && ledger.proof(name).isEmpty())
+                .count();
+        return switch (server.status()) {
+            case FAILED, NONE -> unproven > 0;
+            case ALIVE -> unproven > 1;
+            case LEAVING, LEFT -> false;
+        };
+    }
+}

@@ -1,0 +1,107 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.ConsulControl;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The operator's work on a server's quorum: with a leader it prepares for an outage, without one it recovers the
+/// quorum, and afterwards it verifies the result.
+public final class QuorumTask implements Task {
+
+    private static final String NOTE = "servers";
+
+    /// What the next operator must know, beside the ledger.
+    private record Memory(ServerInstances.Memory instances, CoverageLog.Memory coverage) {}
+
+    private final RecoveryContext context;
+    private final Evidence evidence;
+    private final RecoveryReporter reporter;
+    private final CoverageLog coverage;
+    private final PlanVerifier verifier;
+    private final Preparation preparation;
+
+    private boolean opened;
+    private @Nullable OutageWatch outage;
+
+    public QuorumTask(
+            RecoverySettings settings, Observer observer, RecoveryFiles files, ConsulControl consul, Log log) {
+        this(new RecoveryContext(settings, observer, QuorumPolicy::decide, files, consul, log));
+    }
+
+    QuorumTask(RecoveryContext context) {
+        this.context = context;
+        this.evidence = new Evidence(context);
+        this.reporter = new RecoveryReporter(context);
+        this.coverage = new CoverageLog(context.log());
+        this.verifier = new PlanVerifier(context, evidence, reporter);
+        this.preparation = new Preparation(context, evidence, verifier, coverage);
+    }
+
+    @Override
+    public Next run(Step step) {
+        try {
+            if (!opened) {
+                open(step);
+            }
+            Next next = advance(step);
+            step.remember(NOTE, new Memory(evidence.instances.memory(), coverage.memory()));
+            return next;
+        } catch (IOException e) {
+            step.warn("files", "the quorum can't be watched, which is tried again: " + e.getMessage());
+            return new Next.Retry();
+        }
+    }
+
+    private Next advance(Step step) throws IOException {
+        LedgerFile ledger = evidence.ledger;
+        step.call().logCompleteAt().ifPresent(time -> ledger.set(ledger.get().complete(time)));
+
+        if (verifier.isWaiting()) {
+            verifier.poll();
+            return Next.NEXT_POLL;
+        }
+        if (step.need().cause() == Need.Cause.SERVERS_CHANGED) {
+            outage = null;
+            reporter.endOutage();
+            return preparation.run(step.call().earlierCalls());
+        }
+        if (outage == null || !outage.isAbout(step.need())) {
+            outage = OutageWatch.begin(context, evidence, reporter, verifier, step.call());
+        }
+        outage.poll();
+        return Next.NEXT_POLL;
+    }
+
+    /// Takes over from the last operator, which may have been killed at any point.
+    private void open(Step step) throws IOException {
+        evidence.ledger.load(context.now());
+        reporter.clearEarlierOutage();
+        Optional<Memory> memory = step.recall(NOTE, Memory.class);
+        if (memory.isPresent()) {
+            evidence.instances.restore(memory.get().instances());
+            coverage.restore(memory.get().coverage());
+        } else {
+            warnOfForeignData();
+        }
+        opened = true;
+    }
+
+    private void warnOfForeignData() throws IOException {
+        String self = context.instanceId();
+        String owner = context.files().read(RecoveryFiles.OWNER).orElse(self);
+        if (!self.isEmpty() && !owner.equals(self)) {
+            context.log()
+                    .warn("the data directory " + context.files().data() + " was written by " + owner + ", this is "
+                            + self + ": automatic quorum recovery is off for this server");
+        }
+    }
+}

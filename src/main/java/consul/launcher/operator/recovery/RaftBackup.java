@@ -1,0 +1,65 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.datadir.RecoveryFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+
+/// The copy of the raft directory from before a plan. Most of it is made while Consul still runs.
+record RaftBackup(RecoveryFiles files, String hash, InstantSource clock) {
+
+    private static final Duration LONGEST_FIRST_COPY = Duration.ofMinutes(10);
+
+    /// With the 20 s of the second check, Consul is stopped for less than 63 s.
+    private static final Duration LONGEST_LAST_COPY = Duration.ofSeconds(30);
+
+    /// Checks the space and copies everything. Then it rehearses the last copy, so that Consul isn't stopped if that
+    /// would take too long.
+    ///
+    /// @param meanwhile is called again and again
+    void prepare(Runnable meanwhile) throws IOException {
+        if (isFinished()) {
+            return;
+        }
+        discardUnfinished();
+        files.files().copyRaft(unfinished(), false, timeout(LONGEST_FIRST_COPY, meanwhile));
+        try {
+            files.files().copyRaft(unfinished(), false, timeout(LONGEST_LAST_COPY, meanwhile));
+        } catch (IOException e) {
+            throw new IOException(
+                    "what Consul still writes to can't be copied in " + LONGEST_LAST_COPY.toSeconds() + " s: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /// With Consul stopped: copies what has changed, and gives the copy its final name.
+    void finish() throws IOException {
+        if (!isFinished()) {
+            files.files().copyRaft(unfinished(), true, timeout(LONGEST_LAST_COPY, () -> {}));
+            files.files().rename(unfinished(), RecoveryFiles.backup(hash));
+        }
+    }
+
+    void discardUnfinished() throws IOException {
+        files.discardBackup(hash);
+    }
+
+    private boolean isFinished() throws IOException {
+        return files.files().exists(RecoveryFiles.backup(hash));
+    }
+
+    private String unfinished() {
+        return RecoveryFiles.unfinishedBackup(hash);
+    }
+
+    private BooleanSupplier timeout(Duration limit, Runnable meanwhile) {
+        Instant end = clock.instant().plus(limit);
+        return () -> {
+            meanwhile.run();
+            return clock.instant().isAfter(end);
+        };
+    }
+}

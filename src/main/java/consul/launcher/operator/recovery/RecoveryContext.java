@@ -1,0 +1,35 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.Agents;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.protocol.ConsulControl;
+import java.time.Instant;
+import java.util.function.Function;
+
+/// What all parts of a quorum recovery work with.
+///
+/// @param policy [QuorumPolicy#decide]. The simulator wraps it, to show what happens without a guard
+record RecoveryContext(
+        RecoverySettings settings,
+        Observer observer,
+        Function<RecoveryFacts, Decision<RecoveryPlan>> policy,
+        RecoveryFiles files,
+        ConsulControl consul,
+        Log log) {
+
+    Instant now() {
+        return observer.clock().instant();
+    }
+
+    String instanceId() {
+        return observer.instanceId();
+    }
+
+    Agents agents() {
+        return observer.agents();
+    }
+}

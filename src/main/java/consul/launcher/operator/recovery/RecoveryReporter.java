@@ -1,0 +1,190 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.recovery.OrderProgress.Stage;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Obstacle;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Tells people about a recovery: by the log, the audit log, and the files that `consul-launcher recovery` reads. A
+/// report that can't be written stops no recovery.
+final class RecoveryReporter {
+
+    private static final Set<Obstacle> FAILURES = Set.of(
+            BlockedReason.STOP_FAILED,
+            BlockedReason.APPLY_FAILED,
+            BlockedReason.FATAL_PLAN,
+            BlockedReason.VERIFY_FAILED);
+
+    interface FileAction {
+        void run() throws IOException;
+    }
+
+    private final RecoveryContext context;
+    private final RecoveryFiles files;
+    private final Log log;
+    private final Set<String> warnings = new HashSet<>();
+
+    private Optional<Instant> leaderlessSince = Optional.empty();
+    private @Nullable Decision<RecoveryPlan> reported;
+
+    RecoveryReporter(RecoveryContext context) {
+        this.context = context;
+        this.files = context.files();
+        this.log = context.log();
+    }
+
+    /// Removes what an operator that was killed has left. Its plan may no longer hold.
+    void clearEarlierOutage() throws IOException {
+        attempt("can't delete the unfinished copy of the raft directory", () -> {
+            Optional<String> plan = OutageReport.read(files).flatMap(OutageReport::plan);
+            if (plan.isPresent()) {
+                files.discardBackup(plan.get());
+            }
+        });
+        files.delete(RecoveryFiles.ORDER);
+        files.delete(RecoveryFiles.REPORT);
+        refuseOpenOrder("the operator was restarted");
+    }
+
+    void beginOutage(Instant since, Instant decidesAt) {
+        leaderlessSince = Optional.of(since);
+        reported = null;
+        write(new OutageReport(context.now(), leaderlessSince, Optional.of(decidesAt), Optional.empty(), ""));
+    }
+
+    void endOutage() throws IOException {
+        if (reported != null) {
+            log.info("there is a leader again");
+        }
+        reported = null;
+        warnings.clear();
+        files.delete(RecoveryFiles.ORDER);
+        files.delete(RecoveryFiles.REPORT);
+        refuseOpenOrder("there is a leader again");
+    }
+
+    /// Logs a decision and keeps it for `recovery plan`, if it tells something new.
+    ///
+    /// @param planWarning stands below a plan
+    void decision(Decision<RecoveryPlan> decision, String planWarning) {
+        if (reported != null && gist(reported).equals(gist(decision))) {
+            return;
+        }
+        reported = decision;
+        String text = headline(decision);
+        Optional<String> hash = Optional.empty();
+        if (decision instanceof Decision.Do(RecoveryPlan plan)) {
+            text = plan.text() + planWarning;
+            hash = Optional.of(plan.hash());
+        }
+        write(new OutageReport(context.now(), leaderlessSince, Optional.empty(), hash, text.strip()));
+        text.lines().filter(line -> !line.isEmpty()).forEach(levelOf(decision));
+    }
+
+    void failure(BlockedReason reason, String subject, Throwable e) {
+        String why = e instanceof IOException ? String.valueOf(e.getMessage()) : ResourceLimits.explain(e, "a bug");
+        decision(new Decision.Blocked<>(reason, List.of(subject), why), "");
+    }
+
+    /// Logs the first line, and appends all to the audit log.
+    void audit(String text) throws IOException {
+        log.warn(text.lines().findFirst().orElse(""));
+        files.appendAudit(context.now() + " " + context.instanceId() + " " + text + "\n");
+    }
+
+    /// The hash of the plan that a person has ordered since the last call.
+    Optional<String> takeOrder() {
+        try {
+            Optional<String> order = files.read(RecoveryFiles.ORDER);
+            if (order.isPresent()) {
+                files.delete(RecoveryFiles.ORDER);
+                log.info("plan " + order.get() + " was ordered by consul-launcher recovery apply");
+                progress(order.get(), Stage.ACCEPTED, "");
+            }
+            return order;
+        } catch (IOException e) {
+            warnOnce("an order to apply a plan can't be read: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    void refuseOrderUnlessApplied() {
+        refuseOpenOrder(reported == null ? "" : "the last decision is: " + headline(reported));
+    }
+
+    void progress(String hash, Stage stage, String reason) {
+        OrderProgress progress = new OrderProgress(hash, stage, reason);
+        attempt("consul-launcher recovery apply won't learn its result", () -> progress.write(files));
+    }
+
+    /// Warns once for each outage if the action fails.
+    void attempt(String problem, FileAction action) {
+        try {
+            action.run();
+        } catch (IOException e) {
+            warnOnce(problem + ": " + e.getMessage());
+        }
+    }
+
+    /// The journal has the last word, since the operator may have been killed just after Consul's start.
+    private void refuseOpenOrder(String reason) {
+        attempt("consul-launcher recovery apply won't learn its result", () -> {
+            Optional<OrderProgress> open = OrderProgress.read(files).filter(OrderProgress::isOpen);
+            if (open.isPresent()) {
+                String hash = open.get().plan();
+                boolean wasApplied = files.applied().equals(Optional.of(hash));
+                progress(hash, wasApplied ? Stage.STARTED : Stage.FAILED, reason);
+            }
+        });
+    }
+
+    private void write(OutageReport report) {
+        attempt("consul-launcher recovery won't show what is known", () -> report.write(files));
+    }
+
+    private void warnOnce(String line) {
+        if (warnings.add(line)) {
+            log.warn(line);
+        }
+    }
+
+    static String headline(Decision<RecoveryPlan> decision) {
+        return switch (decision) {
+            case Decision.Nothing(String why, String detail) -> "no recovery: " + Decision.withDetail(why, detail);
+            case Decision.Wait(Instant _, String why, String detail) ->
+                "no recovery: " + Decision.withDetail(why, detail);
+            case Decision.Blocked<RecoveryPlan> blocked -> blocked.line("recovery");
+            case Decision.Do(RecoveryPlan plan) -> plan.headline();
+        };
+    }
+
+    /// A decision without the details that change with each look.
+    static String gist(Decision<RecoveryPlan> decision) {
+        return switch (decision) {
+            case Decision.Nothing(String why, String _) -> why;
+            case Decision.Wait(Instant _, String why, String _) -> why;
+            case Decision.Blocked(Obstacle reason, List<String> subjects, String _) -> reason.what() + subjects;
+            case Decision.Do(RecoveryPlan plan) -> plan.hash();
+        };
+    }
+
+    private Consumer<String> levelOf(Decision<RecoveryPlan> decision) {
+        return switch (decision) {
+            case Decision.Nothing<RecoveryPlan> _, Decision.Wait<RecoveryPlan> _ -> log::info;
+            case Decision.Blocked<RecoveryPlan> blocked
+            when blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE) -> log::info;
+            case Decision.Blocked<RecoveryPlan> blocked when FAILURES.contains(blocked.reason()) -> log::error;
+            case Decision.Blocked<RecoveryPlan> _, Decision.Do<RecoveryPlan> _ -> log::warn;
+        };
+    }
+}

@@ -1,0 +1,33 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.datadir.RecoveryFiles;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The outcome of the last scheduled snapshot: the file `launcher/snapshots`, which `doctor` reads.
+///
+/// @param next when the next one is due; empty after a failure, which is tried again soon
+/// @param trouble what is wrong; empty text if nothing is
+public record SnapshotReport(Optional<Instant> next, String trouble) {
+
+    /// The first line is the time, the others are the trouble.
+    private static final String FILE = "launcher/snapshots";
+
+    private static final String SOON = "soon";
+
+    public static SnapshotReport read(RecoveryFiles files) throws IOException {
+        String[] lines = files.read(FILE).orElse(SOON).split("\n", 2);
+        try {
+            Optional<Instant> next = lines[0].equals(SOON) ? Optional.empty() : Optional.of(Instant.parse(lines[0]));
+            return new SnapshotReport(next, lines.length < 2 ? "" : lines[1]);
+        } catch (DateTimeException e) {
+            throw new IOException(files.path(FILE) + " is damaged", e);
+        }
+    }
+
+    void write(RecoveryFiles files) throws IOException {
+        files.write(FILE, next.map(Instant::toString).orElse(SOON) + "\n" + trouble + "\n");
+    }
+}

@@ -1,0 +1,53 @@
+package consul.launcher.operator.task;
+
+import java.time.Instant;
+import java.util.List;
+
+/// What a policy concludes from the facts.
+///
+/// @param <A> the policy's kind of action
+public sealed interface Decision<A> {
+
+    /// There is nothing to do.
+    record Nothing<A>(String why, String detail) implements Decision<A> {
+        public Nothing(String why) {
+            this(why, "");
+        }
+    }
+
+    /// Only time is missing.
+    record Wait<A>(Instant until, String why, String detail) implements Decision<A> {}
+
+    /// There may be something to do, but a fact is missing or doubtful.
+    ///
+    /// @param subjects the instances, servers or rules in question
+    record Blocked<A>(Obstacle reason, List<String> subjects, String detail) implements Decision<A> {
+
+        public Blocked {
+            subjects = subjects.stream().distinct().sorted().toList();
+        }
+
+        public String nextStep() {
+            return withSubjects(reason.nextStep());
+        }
+
+        /// @param topic such as `recovery`
+        public String line(String topic) {
+            return topic + " blocked: " + withDetail(withSubjects(reason.what()), detail) + ". Next: " + nextStep();
+        }
+
+        private String withSubjects(String text) {
+            return text.replace("{}", String.join(", ", subjects));
+        }
+    }
+
+    record Do<A>(A action) implements Decision<A> {}
+
+    default boolean isBlockedBy(Obstacle obstacle) {
+        return this instanceof Blocked<A> blocked && blocked.reason().equals(obstacle);
+    }
+
+    static String withDetail(String text, String detail) {
+        return detail.isEmpty() ? text : text + ": " + detail;
+    }
+}

@@ -1,0 +1,9 @@
+package consul.launcher.operator.task;
+
+/// Why a policy can't act, and what a person can do about it. `{}` stands for the subjects of the decision.
+public interface Obstacle {
+
+    String what();
+
+    String nextStep();
+}

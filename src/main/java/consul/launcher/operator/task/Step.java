@@ -1,0 +1,77 @@
+package consul.launcher.operator.task;
+
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.config.Log;
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Message.Reply;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import java.util.Optional;
+
+/// One call of the launcher, with the notes that a task keeps from one operator process to the next.
+public final class Step {
+
+    private static final JsonMapper RECORDS =
+            JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
+
+    /// The note of what was logged last for the current need.
+    private static final String LOGGED = "logged";
+
+    private final Call call;
+    private final ObjectNode notes;
+    private final Log log;
+
+    public Step(Call call, Log log) {
+        this.call = call;
+        this.notes = call.notes().deepCopy();
+        this.log = log;
+        if (call.earlierCalls() == 0) {
+            notes.remove(LOGGED);
+        }
+    }
+
+    public Call call() {
+        return call;
+    }
+
+    public Need need() {
+        return call.need();
+    }
+
+    /// @param value of records, collections, texts and numbers
+    public void remember(String name, Object value) {
+        notes.set(name, RECORDS.valueToTree(value));
+    }
+
+    public <T> Optional<T> recall(String name, Class<T> type) {
+        return notes.optional(name).map(note -> RECORDS.convertValue(note, type));
+    }
+
+    /// Logs a line, unless it is the one that this task logged last.
+    public void info(String line) {
+        logOnce(line, () -> log.info(line));
+    }
+
+    /// @param kind the same for all lines that tell the same, whatever times or request ids they have
+    public void warn(String kind, String line) {
+        logOnce(kind, () -> log.warn(line));
+    }
+
+    /// After a success, so that the same failure is logged again.
+    public void forgetLogged() {
+        notes.remove(LOGGED);
+    }
+
+    public Reply reply(Next next) {
+        return new Reply(call.duty(), next, notes);
+    }
+
+    private void logOnce(String kind, Runnable write) {
+        if (!notes.path(LOGGED).asText().equals(kind)) {
+            notes.put(LOGGED, kind);
+            write.run();
+        }
+    }
+}

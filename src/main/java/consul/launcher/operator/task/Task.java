@@ -1,0 +1,11 @@
+package consul.launcher.operator.task;
+
+import consul.launcher.protocol.Next;
+
+/// The operator's work for one duty. A step looks at the cluster, asks a pure policy for a [Decision], and carries
+/// that out. The steps of one task never overlap, and the process may end between any two.
+public interface Task {
+
+    /// Returns when the next step is due.
+    Next run(Step step);
+}

@@ -1,0 +1,107 @@
+package consul.launcher.protocol;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
+import consul.launcher.protocol.Message.Assignment;
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Message.Heartbeat;
+import consul.launcher.protocol.Message.Receipt;
+import consul.launcher.protocol.Message.Reply;
+import consul.launcher.protocol.Message.StartConsul;
+import consul.launcher.protocol.Message.StopConsul;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Messages as JSON. Uses Jackson's trees, since its data binding would stay in the launcher's memory.
+public final class MessageCodec {
+
+    private MessageCodec() {}
+
+    /// One line, without its end.
+    public static String write(Message message) {
+        ObjectNode json = Json.newObject().put("type", message.getClass().getSimpleName());
+        switch (message) {
+            case Assignment assignment -> {
+                assignment.variables().forEach(json.putObject("variables")::put);
+                json.put("instanceId", assignment.instanceId());
+                json.put("region", assignment.region());
+                json.put("nodeId", assignment.nodeId());
+                json.put("clockOrigin", assignment.clockOrigin().toString());
+            }
+            case Call call -> {
+                json.put("duty", call.duty().name());
+                json.put("cause", call.need().cause().name());
+                json.put("since", call.need().since().toString());
+                json.put("earlierCalls", call.earlierCalls());
+                call.logCompleteAt().ifPresent(time -> json.put("logCompleteAt", time.toString()));
+                json.set("notes", call.notes());
+            }
+            case Reply reply -> {
+                json.put("duty", reply.duty().name());
+                json.put("next", writeNext(reply.next()));
+                json.set("notes", reply.notes());
+            }
+            case StartConsul start -> json.put("plan", start.plan());
+            case Receipt receipt -> json.put("error", receipt.error());
+            case StopConsul _, Heartbeat _ -> {}
+        }
+        return json.toString();
+    }
+
+    /// @throws JsonException if the line is no message
+    public static Message read(String line) throws JsonException {
+        JsonNode json = Json.parse(line);
+        return switch (Json.text(json, "type")) {
+            case "Assignment" -> readAssignment(json);
+            case "Call" -> readCall(json);
+            case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), json.path("notes"));
+            case "StopConsul" -> new StopConsul();
+            case "StartConsul" -> new StartConsul(Json.text(json, "plan"));
+            case "Receipt" -> new Receipt(Json.text(json, "error"));
+            case "Heartbeat" -> new Heartbeat();
+            default -> throw new JsonException("its type is unknown");
+        };
+    }
+
+    private static Assignment readAssignment(JsonNode json) throws JsonException {
+        Map<String, String> variables = new HashMap<>();
+        json.path("variables").forEachEntry((name, value) -> variables.put(name, value.asText()));
+        return new Assignment(
+                variables,
+                Json.text(json, "instanceId"),
+                Json.text(json, "region"),
+                Json.text(json, "nodeId"),
+                Instant.parse(Json.text(json, "clockOrigin")));
+    }
+
+    private static Call readCall(JsonNode json) throws JsonException {
+        Need need = new Need(Need.Cause.valueOf(Json.text(json, "cause")), Instant.parse(Json.text(json, "since")));
+        Optional<Instant> logCompleteAt = json.optional("logCompleteAt").map(time -> Instant.parse(time.asText()));
+        return new Call(readDuty(json), need, json.path("earlierCalls").asInt(), logCompleteAt, json.path("notes"));
+    }
+
+    private static Duty readDuty(JsonNode json) throws JsonException {
+        return Duty.valueOf(Json.text(json, "duty"));
+    }
+
+    private static String writeNext(Next next) {
+        return switch (next) {
+            case Next.Done _ -> "done";
+            case Next.Retry _ -> "retry";
+            case Next.After(Duration pause) -> pause.toString();
+        };
+    }
+
+    private static Next readNext(String text) {
+        return switch (text) {
+            case "done" -> new Next.Done();
+            case "retry" -> new Next.Retry();
+            default -> new Next.After(Duration.parse(text));
+        };
+    }
+}

@@ -1,0 +1,22 @@
+package consul.launcher.protocol;
+
+import java.time.Instant;
+
+/// Why a duty is to be done, and since when that is so. A new need begins the duty anew.
+public record Need(Cause cause, Instant since) {
+
+    public enum Cause {
+        /// The agent has never had a leader.
+        STARTING,
+        NO_LEADER,
+        /// The agent has a leader, and either that or the list of servers is new.
+        SERVERS_CHANGED,
+        /// The server has a leader, but sees no other server.
+        ALONE,
+        LEADING,
+        IN_SERVICE,
+        /// The instance is being terminated, and its server hasn't left the cluster.
+        TERMINATING,
+        LEFT
+    }
+}

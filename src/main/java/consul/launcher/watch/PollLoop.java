@@ -1,0 +1,139 @@
+package consul.launcher.watch;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.config.Sleeper;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.StateClient;
+import consul.launcher.health.Health;
+import consul.launcher.health.HealthTracker;
+import consul.launcher.health.Timed;
+import consul.launcher.health.WakeRule;
+import consul.launcher.protocol.Duty;
+import java.time.Duration;
+
+/// The regular poll of a supervised agent. Each step owns its state. A failure is one log line, and the next poll is
+/// the retry.
+final class PollLoop {
+
+    /// AWS recommends 5 s for Spot notices, which come two minutes ahead.
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /// For a server with quorum recovery. After 5 s without the leader its log may be incomplete. Heartbeats come
+    /// every second, so poll every 4 s.
+    private static final Duration SERVER_INTERVAL = Duration.ofSeconds(4);
+
+    /// Until the agent is ready, since others wait for that.
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(1);
+
+    private final WatchedAgent agent;
+    private final LeaveProcedure leave;
+    private final Log failures;
+
+    private final StatusProbe probe;
+    private final ReadinessCheck readiness;
+    private final TerminationCheck termination;
+    private final DeadVoterCheck deadVoters;
+    private final AgentAccessCheck access;
+    private final SnapshotService snapshotService;
+    private final HealthTracker tracker;
+
+    private volatile boolean stopped;
+
+    PollLoop(WatchedAgent agent, ReadyFile readyFile, Runnable whenInstanceEnds, LeaveProcedure leave, Log log) {
+        ConsulClient client = agent.client();
+        this.agent = agent;
+        this.leave = leave;
+        this.failures = log.withoutRepetitions();
+        this.probe = new StatusProbe(agent.profile(), client, log);
+        this.readiness = new ReadinessCheck(agent, readyFile, log);
+        this.termination = new TerminationCheck(agent, whenInstanceEnds, log);
+        this.deadVoters = new DeadVoterCheck(client, log);
+        this.access = new AgentAccessCheck(agent.features(), client, log);
+        this.snapshotService = new SnapshotService(new StateClient(client));
+        this.tracker = new HealthTracker(
+                agent.profile(), new ConsulAgents(client, client::at), agent.files(), agent.clock(), log);
+    }
+
+    /// Polls until [#stop] is called.
+    void run(Sleeper sleeper) throws InterruptedException {
+        while (!stopped) {
+            try {
+                poll();
+            } catch (RuntimeException | Error e) {
+                // Also after an OutOfMemoryError, since the next poll may need less.
+                failures.warn(ResourceLimits.explain(e, "a bug in watching the agent"));
+            }
+            sleeper.sleep(interval());
+        }
+    }
+
+    private void poll() {
+        agent.pause().retryFailedStart();
+        if (!agent.pause().isPaused()) {
+            pollAgent();
+        }
+        termination.poll();
+
+        Health health = tracker.health(termination.instance());
+        if (agent.profile().has(Duty.SNAPSHOT)) {
+            snapshotService.poll(health.leader().state());
+        }
+        dispatch(health);
+    }
+
+    private void pollAgent() {
+        AgentStatus status = readiness.isReady() ? probe.statusOfReadyAgent() : probe.statusOfUnreadyAgent();
+        readiness.poll(status);
+        if (leave.isLeaving()) {
+            tracker.markUnwatched();
+            return;
+        }
+        if (agent.profile().isServer()) {
+            deadVoters.poll(status);
+        }
+        access.poll(status);
+        if (access.isOwnAgent()) {
+            tracker.update(status);
+        } else {
+            tracker.markUnwatched();
+        }
+    }
+
+    /// Synchronized with [#stop], so that a late poll doesn't overrule the [Departure].
+    private synchronized void dispatch(Health health) {
+        if (!stopped) {
+            agent.operators().update(new WakeRule(agent.profile(), health).needs(), health);
+        }
+    }
+
+    private Duration interval() {
+        if (!readiness.isReady()) {
+            return SHORT_INTERVAL;
+        }
+        if (!agent.profile().has(Duty.QUORUM)) {
+            return INTERVAL;
+        }
+        // A slow answer of the leader must not look like a gap in the contact with it.
+        return readiness.wasLeaderSlow() ? SHORT_INTERVAL : SERVER_INTERVAL;
+    }
+
+    synchronized void stop() {
+        stopped = true;
+        readiness.stop();
+    }
+
+    WatchedAgent agent() {
+        return agent;
+    }
+
+    Timed<Health.Instance> instance() {
+        return termination.instance();
+    }
+
+    boolean isTerminating() {
+        return termination.isTerminating();
+    }
+}

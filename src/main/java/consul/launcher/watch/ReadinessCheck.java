@@ -1,0 +1,91 @@
+package consul.launcher.watch;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.Log;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Readiness;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Decides at each poll whether the agent is ready, logs changes, and keeps the [ReadyFile].
+final class ReadinessCheck {
+
+    private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
+
+    private final WatchedAgent agent;
+    private final ReadyFile file;
+    private final RestoreWait restore;
+    private final Log changes;
+    private final Log failures;
+
+    private boolean ready;
+    private boolean leaderWasSlow;
+    private boolean stopped;
+
+    ReadinessCheck(WatchedAgent agent, ReadyFile file, Log log) {
+        this.agent = agent;
+        this.file = file;
+        this.restore = new RestoreWait(agent, log);
+        this.changes = log.withoutRepetitions();
+        this.failures = log.withoutRepetitions();
+    }
+
+    void poll(AgentStatus status) {
+        boolean wasReady = ready;
+        ready = check(status);
+        if (ready) {
+            changes.info("ready: the agent knows a leader");
+        } else if (wasReady && !status.hasLeader()) {
+            changes.info("not ready: the agent knows no leader any more");
+        }
+        writeFile();
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    boolean wasLeaderSlow() {
+        return leaderWasSlow;
+    }
+
+    /// Deletes the file for good. For any thread.
+    synchronized void stop() {
+        stopped = true;
+        writeFile();
+    }
+
+    private boolean check(AgentStatus status) {
+        if (!status.hasLeader()) {
+            return false;
+        }
+        if (!ready && isAnotherAgent()) {
+            return false;
+        }
+        restore.poll();
+        if (!restore.isOver()) {
+            return false;
+        }
+        long start = System.nanoTime();
+        Optional<String> problem =
+                Readiness.problemReaching(agent.client(), status.knownLeader().orElseThrow());
+        leaderWasSlow = System.nanoTime() - start >= SLOW_ANSWER.toNanos();
+        problem.ifPresent(why -> changes.info("not ready: " + why));
+        return problem.isEmpty();
+    }
+
+    /// Another agent on the host's network answers until Consul has noticed that its ports are taken.
+    private boolean isAnotherAgent() {
+        return agent.profile().role() != AgentRole.DEV && agent.client().nodeId() instanceof ApiAnswer.Foreign;
+    }
+
+    private synchronized void writeFile() {
+        try {
+            file.set(ready && !stopped);
+        } catch (IOException e) {
+            failures.warn("can't keep the readiness for health checks, which then ask the agent: " + e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package consul.launcher.watch;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.Log;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.protocol.Duty;
+import java.util.List;
+
+/// Asks the agent for its leader, and warns once if its API stays out of reach.
+final class StatusProbe {
+
+    private static final int POLLS_BEFORE_WARNING = 10;
+
+    /// Limits how late the readiness of a client is noticed if its token may not list members.
+    private static final int MAX_SKIPPED_POLLS = 10;
+
+    private static final ApiAnswer<String> NO_LEADER = new ApiAnswer.Ok<>("");
+
+    private final AgentProfile profile;
+    private final ConsulClient agent;
+    private final Log log;
+    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+
+    private int pollsWithoutAnswer;
+
+    StatusProbe(AgentProfile profile, ConsulClient agent, Log log) {
+        this.profile = profile;
+        this.agent = agent;
+        this.log = log;
+    }
+
+    AgentStatus statusOfReadyAgent() {
+        backoff.reset();
+        return counted(agent.status(profile.has(Duty.QUORUM)));
+    }
+
+    AgentStatus statusOfUnreadyAgent() {
+        boolean isClient = profile.role() == AgentRole.CLIENT;
+        return counted(AgentStatus.of(isClient ? leaderOfUnreadyClient() : agent.leader()));
+    }
+
+    /// Consul logs an error whenever a client without a server is asked for its leader. So the client is asked only
+    /// if it sees a living server, and less and less often if ACLs hide its members.
+    private ApiAnswer<String> leaderOfUnreadyClient() {
+        if (backoff.skipsPoll()) {
+            return NO_LEADER;
+        }
+        ApiAnswer<List<Member>> servers = agent.members();
+        if (servers instanceof ApiAnswer.Denied) {
+            backoff.failed();
+            return agent.leader();
+        }
+        if (servers instanceof ApiAnswer.Refused) {
+            return agent.leader();
+        }
+        return servers.then(seen -> seen.stream().anyMatch(Member::isLiveServer) ? agent.leader() : NO_LEADER);
+    }
+
+    private AgentStatus counted(AgentStatus status) {
+        pollsWithoutAnswer = status.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
+        if (pollsWithoutAnswer == POLLS_BEFORE_WARNING) {
+            log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
+                    + status.leader().describe()
+                    + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT");
+        }
+        return status;
+    }
+}

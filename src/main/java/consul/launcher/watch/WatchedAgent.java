@@ -1,0 +1,28 @@
+package consul.launcher.watch;
+
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.dispatch.Operators;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.health.Feature;
+import consul.launcher.metadata.TerminationNotices;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the watch of a supervised agent works with.
+///
+/// @param features those whose ACL rules are checked
+/// @param notices empty where this isn't an EC2 instance
+/// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
+public record WatchedAgent(
+        AgentProfile profile,
+        Set<Feature> features,
+        ConsulClient client,
+        RecoveryFiles files,
+        Optional<TerminationNotices> notices,
+        boolean awaitsRestore,
+        ConsulPause pause,
+        Operators operators,
+        InstantSource clock) {}
