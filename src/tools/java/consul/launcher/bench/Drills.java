@@ -10,7 +10,7 @@ import java.util.List;
 /// The part `drill`: the figures of a move, a deployment and a recovery, as `bin/drill` reports them.
 record Drills(Path root, RealConsul consul) {
 
-    private static final List<String> SCENARIOS = List.of("move", "move-five", "rolling-restart", "majority");
+    private static final List<String> SCENARIOS = List.of("move", "move-five", "rolling-restart", "majority", "restored");
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     String measure() {

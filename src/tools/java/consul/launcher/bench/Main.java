@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /// figures.
 public final class Main {
 
-    private static final List<String> PARTS = List.of("start", "memory", "image", "join", "drill", "fleet");
+    private static final List<String> PARTS = List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet");
 
 /// Each round of `join` takes a minute.
 private static final int MAX_JOIN_ROUNDS = 5;
@@ -46,7 +46,9 @@ default -> parts.add(args[i]);
         if (parts.isEmpty() || !PARTS.containsAll(parts)) {
             System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS]");
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
-            System.err.println("  memory   what stays of a launcher while Consul runs; eleven minutes");
+            System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of an hour");
+System.err.println("  limits   containers with the examples' memory limits; four minutes");
+System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
             System.err.println("  join     until a client that starts before its servers can write; five minutes");
 System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
@@ -59,6 +61,8 @@ System.exit(64);
             String text = switch (part) {
                 case "start" -> new Starts(launcher, directory).measure(rounds);
                 case "memory" -> Memory.measure(launcher, consul, directory, idle);
+case "limits" -> Limits.measure("consul-launcher-bench");
+case "scale" -> new Scale(launcher, directory).measure();
 case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
 case "fleet" -> new Fleet(launcher, consul, directory).measure();

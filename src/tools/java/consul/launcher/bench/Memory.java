@@ -1,91 +1,82 @@
 package consul.launcher.bench;
-
-import static consul.launcher.testkit.Unchecked.list;
-
+import consul.launcher.mockec2.Api;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Running;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The part `memory`: the launcher that supervises a server of real Consul, left alone.
+/// The part `memory`: the launcher of a real server, left alone and then through ten outages.
 final class Memory {
 
-    private static final String ADDRESS = "127.0.5.11";
-
-    /// Linux counts processor time in these for every reader, on every architecture.
-    private static final double TICKS_A_SECOND = 100;
+    private static final List<String> ADDRESSES = List.of("127.0.5.11", "127.0.5.12");
+    private static final int OUTAGES = 10;
 
     private Memory() {}
 
     static String measure(Path launcher, RealConsul consul, Path directory, Duration idle)
             throws IOException, InterruptedException {
-        try (LocalCluster cluster = new LocalCluster(launcher, consul, directory, List.of(ADDRESS))) {
-            LocalAgent agent = cluster.start(
-                    LocalAgent.Spec.server("i-0ee00000000000011", ADDRESS),
-                    Map.of("TAG_KEY", "Role", "TAG_VALUE", "consul"));
+        try (LocalCluster cluster = new LocalCluster(launcher, consul, directory, ADDRESSES)) {
+            Map<String, String> variables = cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", ADDRESSES);
+            LocalAgent agent = cluster.start(LocalAgent.Spec.server("i-0ee00000000000011", ADDRESSES.getFirst()), variables);
+            LocalAgent other = cluster.start(LocalAgent.Spec.server("i-0ee00000000000012", ADDRESSES.getLast()), variables);
             cluster.awaitFormed();
             Thread.sleep(Duration.ofSeconds(10));
-            Path jvm = Path.of(
-                    "/proc", Long.toString(agent.processes("java").getFirst().pid()));
-            double early = megabytes(jvm.resolve("status"), "VmRSS:");
-            double ticks = ticks(jvm);
-            double wakeUps = wakeUps(jvm);
+
+            ProcessUse use = ProcessUse.ofLauncher(agent);
+            double early = use.residentMegabytes();
+            double seconds = use.processorSeconds();
+            double wakeUps = use.wakeUps();
             Thread.sleep(idle);
-            double late = megabytes(jvm.resolve("status"), "VmRSS:");
-            double perMinute = (wakeUps(jvm) - wakeUps) / (idle.toSeconds() / 60.0);
-            double percent = (ticks(jvm) - ticks) / TICKS_A_SECOND / idle.toSeconds() * 100;
-            return """
-                    The launcher that supervises a server of real Consul, left alone.
+            double late = use.residentMegabytes();
+            double perMinute = (use.wakeUps() - wakeUps) / (idle.toSeconds() / 60.0);
+            double percent = (use.processorSeconds() - seconds) / idle.toSeconds() * 100;
 
-                    | supervising | after 10 s | after %d s more |
-                    |---|---|---|
-                    | resident (RSS) | %s MB | %s MB |
-                    | its share of it (PSS) | | %s MB |
+            Samples operator = new Samples();
+            for (int outage = 0; outage < OUTAGES; outage++) {
+                operator.values().add(loseLeader(cluster, agent, other));
+            }
+            double last = use.residentMegabytes();
+            String text = """
+                    The launcher of one of two real servers. It loses its leader when the other server is frozen.
 
-                    %s wake-ups a minute, %s %% of one core. In exec mode nothing of the launcher is left.
-                    """.formatted(
-                                    idle.toSeconds(),
-                                    Samples.text(early, 1),
-                                    Samples.text(late, 1),
-                                    Samples.text(megabytes(jvm.resolve("smaps_rollup"), "Pss:"), 1),
-                                    Samples.text(perMinute, 1),
-                                    Samples.text(percent, 3))
-                    + Main.goal("resident", late, 60, " MB");
+                    | launcher | after 10 s | after %d s more | after %d lost leaders |
+                    |---|---|---|---|
+                    | resident (RSS) | %s MB | %s MB | %s MB |
+
+                    Idle, it wakes up %s times a minute and takes %s %% of one core. In exec mode nothing of it is left.
+                    The operator has %s MB once it has asked EC2, and ended after each outage.
+                    """.formatted(idle.toSeconds(), OUTAGES, Samples.text(early, 1), Samples.text(late, 1), Samples.text(last, 1), Samples.text(perMinute, 0), Samples.text(percent, 2), operator.text(0));
+            return text + Main.goal("resident", Math.max(late, last), 60, " MB");
         }
     }
 
-    /// Processor time of all threads that ever were.
-    private static double ticks(Path process) throws IOException {
-        String stat = Files.readString(process.resolve("stat"));
-        // Behind the program's name, which may have blanks: the state is field 3, utime and stime are 14 and 15.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return Double.parseDouble(fields[11]) + Double.parseDouble(fields[12]);
-    }
-
-    /// How often a thread that lives went to sleep, to be woken up later.
-    private static double wakeUps(Path process) throws IOException {
-        double all = 0;
-        for (Path thread : list(process.resolve("task"))) {
-            all += field(thread.resolve("status"), "voluntary_ctxt_switches:");
+    /// Returns the operator's megabytes during the outage, once the leader is back and the operator has ended.
+    private static double loseLeader(LocalCluster cluster, LocalAgent agent, LocalAgent other) throws IOException {
+        List<ProcessHandle> frozen = new ArrayList<>(other.processes("java"));
+        frozen.addAll(other.processes("consul"));
+        long asked = cluster.ec2().calls(Api.EC2);
+        double megabytes;
+        signal("STOP", frozen);
+        try {
+            LocalCluster.until("two requests to EC2", () -> cluster.ec2().calls(Api.EC2) >= asked + 2);
+            megabytes = ProcessUse.ofOperator(agent).orElseThrow().peakMegabytes();
+        } finally {
+            signal("CONT", frozen);
         }
-        return all;
+        cluster.awaitFormed();
+        for (LocalAgent server : List.of(agent, other)) {
+            LocalCluster.until("the operator's end", () -> server.isReady() && ProcessUse.ofOperator(server).isEmpty());
+        }
+        return megabytes;
     }
 
-    private static double megabytes(Path file, String name) throws IOException {
-        return field(file, name) * 1024 / 1_000_000;
-    }
-
-    private static double field(Path file, String name) throws IOException {
-        return Files.readAllLines(file).stream()
-                .filter(line -> line.startsWith(name))
-                .mapToDouble(line -> Double.parseDouble(
-                        line.substring(name.length()).replace("kB", "").strip()))
-                .findFirst()
-                .orElseThrow();
+    private static void signal(String name, List<ProcessHandle> processes) {
+        processes.forEach(process -> Running.send(name, Long.toString(process.pid())));
     }
 }
