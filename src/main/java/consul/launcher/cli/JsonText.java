@@ -23,15 +23,14 @@ final class JsonText {
 
     /// @param value of maps, lists, records and simple values
     static String of(Object value) {
+        JsonMapper mapper = JsonMapper.builder()
+                .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .build();
         try {
-            return JsonMapper.builder()
-                            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
-                            .enable(SerializationFeature.INDENT_OUTPUT)
-                            .build()
-                            .writeValueAsString(value)
-                    + "\n";
+            return mapper.writeValueAsString(value) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("maps, lists and strings are always JSON", e);
+            throw new IllegalStateException("can't write " + value.getClass() + " as JSON", e);
         }
     }
 }

@@ -14,7 +14,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        // System.exit has a logger made, 10 ms for which Consul would wait in exec mode.
+        // System.exit first sets up a logger, which would delay Consul by 10 ms in exec mode.
         Runtime.getRuntime().halt(run(List.of(args)));
     }
 

@@ -5,7 +5,7 @@ import consul.launcher.operator.snapshot.TransferProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/// One line of a terminal that says how far a command got; nothing where the output goes elsewhere.
+/// Shows a transfer's progress in one line of a terminal. Prints nothing if stdout is no terminal.
 final class ProgressLine implements TransferProgress {
 
     /// Moves to the beginning of the line and clears it.
@@ -15,8 +15,8 @@ final class ProgressLine implements TransferProgress {
 
     private final LauncherContext context;
     private final boolean terminal;
-    private String step = "";
-    private long shown;
+    private String shownStep = "";
+    private long shownAtNanos;
 
     ProgressLine(LauncherContext context) {
         this.context = context;
@@ -34,13 +34,16 @@ final class ProgressLine implements TransferProgress {
     }
 
     @Override
-    public void at(String now, long bytes) {
-        long time = System.nanoTime();
-        if (terminal && (!now.equals(step) || time - shown > PAUSE_NANOS)) {
-            step = now;
-            shown = time;
-            context.print(CLEAR + now + (bytes > 0 ? ", " + SnapshotCommand.bytes(bytes) : "") + " …");
+    public void at(String step, long bytes) {
+        long now = System.nanoTime();
+        boolean justShown = step.equals(shownStep) && now - shownAtNanos <= PAUSE_NANOS;
+        if (!terminal || justShown) {
+            return;
         }
+        shownStep = step;
+        shownAtNanos = now;
+        String amount = bytes > 0 ? ", " + SnapshotText.bytes(bytes) : "";
+        context.print(CLEAR + step + amount + " …");
     }
 
     void clear() {

@@ -11,28 +11,52 @@ import consul.launcher.datadir.NewServerMark;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/// `ready [--voter]`: exit code 0 if the local agent can be used, else 1 and one line why.
-record ReadyCommand(LauncherContext context) implements Subcommand {
+/// `ready`: the health check of a container.
+@Command(
+        name = "ready",
+        customSynopsis = "consul-launcher ready [--voter]",
+        description = "Exit with 0 if the local agent reaches a leader. Otherwise print why not, and exit with 1.")
+final class ReadyCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    @Override
-    public int run(List<String> arguments) {
-        boolean voter = arguments.equals(List.of("--voter"));
-        if (!voter && !arguments.isEmpty()) {
-            throw LaunchException.usage("ready [--voter]");
-        }
-        Optional<String> problem = problem(settings(context.settings()), voter);
-        problem.ifPresent(why -> context.print("not ready: " + why + "\n"));
-        return problem.isPresent() ? 1 : 0;
+    private final LauncherContext context;
+
+    @Option(
+            names = {"--voter", "-voter"},
+            description = "The agent must also be a healthy voter.")
+    boolean voter;
+
+    ReadyCommand(LauncherContext context) {
+        this.context = context;
     }
 
-    /// The settings of Consul's API with their token, if nothing is wrong with them.
+    int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Override
+    public Integer call() {
+        Optional<String> problem = problem(settings(context.settings()));
+        if (problem.isEmpty()) {
+            return 0;
+        }
+        context.print("not ready: " + problem.get() + "\n");
+        return LaunchException.FAILED;
+    }
+
+    /// The settings of Consul's API, with the token read from its file.
+    ///
+    /// @throws LaunchException if they have a problem
     static ConsulApiSettings settings(Settings all) {
         List<Problem> problems = new ArrayList<>(all.problems(Settings.Part.CONSUL_API));
         ConsulApiSettings settings = all.consulApi().withTokenOfFile(problems::add);
@@ -40,13 +64,9 @@ record ReadyCommand(LauncherContext context) implements Subcommand {
         return settings;
     }
 
-    /// Why the agent isn't ready, if it isn't.
-    Optional<String> problem(ConsulApiSettings settings, boolean voter) {
-        Settings all = context.settings();
-        if (all.snapshot().location().isPresent()
-                && new NewServerMark(AgentLocator.dataDirectory(
-                                all.container().dataDirectory().value(), context.proc()))
-                        .awaitsRestore(all.snapshot())) {
+    /// Why the agent isn't ready; empty if it is.
+    Optional<String> problem(ConsulApiSettings settings) {
+        if (isRestoreUndecided()) {
             return Optional.of("it isn't settled yet whether this new cluster gets the state of a lost one");
         }
         Address address = AgentLocator.api(settings, AgentLocator.running(context));
@@ -56,5 +76,14 @@ record ReadyCommand(LauncherContext context) implements Subcommand {
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private boolean isRestoreUndecided() {
+        Settings all = context.settings();
+        if (all.snapshot().location().isEmpty()) {
+            return false;
+        }
+        Path data = AgentLocator.dataDirectory(all.container().dataDirectory().value(), context.proc());
+        return new NewServerMark(data).awaitsRestore(all.snapshot());
     }
 }

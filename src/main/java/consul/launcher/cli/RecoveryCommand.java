@@ -1,36 +1,60 @@
 package consul.launcher.cli;
 
-import consul.launcher.launch.LaunchException;
+import consul.launcher.cli.RecoveryConsole.Confirmation;
 import consul.launcher.launch.LauncherContext;
-import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/// `recovery status | plan | apply [--yes] [HASH]`: what the launcher that supervises this server found out about a
-/// lost quorum, and the order to apply its plan. That launcher does the work, as in mode `auto`. Where none runs,
-/// `status` and `plan` show what the data directory holds.
-record RecoveryCommand(LauncherContext context) implements Subcommand {
+/// The options and help of `recovery`. [RecoveryConsole] does the work.
+@Command(
+        name = "recovery",
+        customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [HASH]",
+        description = "Show what this server knows about a lost quorum, and recover from it.")
+final class RecoveryCommand {
 
-    @Override
-    public int run(List<String> arguments) {
-        List<String> words = new ArrayList<>(arguments);
-        boolean yes = words.remove("--yes");
-        String command = words.isEmpty() ? "" : words.removeFirst();
-        boolean understood = switch (command) {
-            case "status", "plan" -> words.isEmpty() && !yes;
-            case "apply" -> words.size() <= 1;
-            default -> false;
-        };
-        if (!understood) {
-            throw LaunchException.usage("recovery status, plan, or apply [--yes] [HASH]");
-        }
-        RecoveryConsole console = new RecoveryConsole(context);
-        return switch (command) {
-            case "status" -> console.status();
-            case "plan" -> console.plan();
-            default ->
-                console.apply(
-                        words.isEmpty() ? "" : words.getFirst(),
-                        yes ? RecoveryConsole.Confirmation.GIVEN : RecoveryConsole.Confirmation.ASK);
-        };
+    private final LauncherContext context;
+
+    RecoveryCommand(LauncherContext context) {
+        this.context = context;
+    }
+
+    int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Command(
+            name = "status",
+            customSynopsis = "consul-launcher recovery status",
+            description = "Print the state of recovery and snapshots on this server.")
+    int status() {
+        return new RecoveryConsole(context).status();
+    }
+
+    @Command(
+            name = "plan",
+            customSynopsis = "consul-launcher recovery plan",
+            description = "Print the recovery plan and its hash. Exits with 1 if there is none.")
+    int plan() {
+        return new RecoveryConsole(context).plan();
+    }
+
+    @Command(
+            name = "apply",
+            customSynopsis = "consul-launcher recovery apply [--yes] [HASH]",
+            description = "Apply the plan on this server. Writes that only the lost servers had are lost.")
+    int apply(
+            @Option(
+                            names = {"--yes", "-yes"},
+                            description = "Don't ask for confirmation.")
+                    boolean yes,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "HASH",
+                            defaultValue = "",
+                            description = "Apply the plan only if it still has this hash.")
+                    String hash) {
+        return new RecoveryConsole(context).apply(hash, yes ? Confirmation.GIVEN : Confirmation.ASK);
     }
 }

@@ -43,7 +43,7 @@ record SnapshotStatus(boolean good, String text, String remedy) {
                 age.compareTo(settings.snapshot().interval().multipliedBy(2).plusMinutes(1)) <= 0;
         return new SnapshotStatus(
                 good,
-                "the newest is " + SnapshotCommand.age(age) + " old: " + newest.name() + " in " + place,
+                "the newest is " + SnapshotText.age(age) + " old: " + newest.name() + " in " + place,
                 good ? trouble : remedy);
     }
 

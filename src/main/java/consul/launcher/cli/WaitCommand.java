@@ -9,51 +9,98 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/// `wait [--timeout 60s] [-- COMMAND…]`: waits until the local agent is ready, then lets the starter script become
-/// the command.
-record WaitCommand(LauncherContext context) implements Subcommand {
+/// `wait`: waits until the local agent is ready, then lets the starter script become the user's command.
+@Command(
+        name = "wait",
+        customSynopsis = "consul-launcher " + WaitCommand.SYNOPSIS,
+        description = "Wait until the local agent is ready, then become the command after --, if there is one.")
+final class WaitCommand implements Callable<Integer> {
 
-    private static final String TIMEOUT = "--timeout=";
+    static final String SYNOPSIS = "wait [--timeout 60s] [-- COMMAND…]";
 
-    /// Between two checks. One costs the agent next to nothing.
+    /// The pause between two checks. It is short because a check costs the agent very little.
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    @Override
-    public int run(List<String> arguments) {
-        int end = arguments.indexOf("--");
-        List<String> command = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
-        String option = String.join("=", end < 0 ? arguments : arguments.subList(0, end));
-        Optional<Duration> timeout = option.isEmpty()
-                ? Optional.of(Duration.ofSeconds(60))
-                : Optional.of(option)
-                        .filter(it -> it.startsWith(TIMEOUT))
-                        .flatMap(it -> Durations.timeout(it.substring(TIMEOUT.length())));
-        if (timeout.isEmpty() || (end >= 0 && command.isEmpty())) {
-            throw LaunchException.usage("wait [--timeout 60s] [-- COMMAND…]");
-        }
-        waitFor(timeout.get());
-        return command.isEmpty() ? 0 : context.become(new ExecCommand(List.of(), command, Map.of()), arguments.size());
+    private final LauncherContext context;
+
+    @Option(
+            names = {"--timeout", "-timeout"},
+            paramLabel = "TIME",
+            converter = TimeoutConverter.class,
+            description = "Exit with 1 after this time, such as 90s or 5m. Default: 60s.")
+    Duration timeout = Duration.ofSeconds(60);
+
+    private List<String> command = List.of();
+    private int wordCount;
+
+    WaitCommand(LauncherContext context) {
+        this.context = context;
     }
 
-    private void waitFor(Duration timeout) {
+    /// picocli gets only the words before `--`. The others are the user's command.
+    int run(List<String> words) {
+        wordCount = words.size();
+        List<String> options = words;
+        int separator = words.indexOf("--");
+        if (separator >= 0) {
+            options = words.subList(0, separator);
+            command = words.subList(separator + 1, words.size());
+            if (command.isEmpty()) {
+                throw LaunchException.usage(SYNOPSIS);
+            }
+        }
+        // A script may call wait "$OPTION" with an empty variable.
+        if (options.equals(List.of(""))) {
+            options = List.of();
+        }
+        return CommandParser.run(context, this, options);
+    }
+
+    @Override
+    public Integer call() {
+        awaitReadiness();
+        if (command.isEmpty()) {
+            return 0;
+        }
+        return context.become(new ExecCommand(List.of(), command, Map.of()), wordCount);
+    }
+
+    private void awaitReadiness() {
         ReadyCommand ready = new ReadyCommand(context);
         ConsulApiSettings settings = ReadyCommand.settings(context.settings());
-        long end = System.nanoTime() + timeout.toNanos();
-        for (Optional<String> problem = ready.problem(settings, false);
-                problem.isPresent();
-                problem = ready.problem(settings, false)) {
-            Duration left = Duration.ofNanos(end - System.nanoTime());
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Optional<String> problem = ready.problem(settings);
+        while (problem.isPresent()) {
+            Duration left = Duration.ofNanos(deadline - System.nanoTime());
             if (!left.isPositive()) {
                 throw new LaunchException(
                         LaunchException.FAILED, "not ready after " + timeout.toSeconds() + " s: " + problem.get());
             }
-            try {
-                Thread.sleep(left.compareTo(PAUSE) < 0 ? left : PAUSE);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new LaunchException(LaunchException.FAILED, "interrupted");
-            }
+            sleep(left.compareTo(PAUSE) < 0 ? left : PAUSE);
+            problem = ready.problem(settings);
+        }
+    }
+
+    private static void sleep(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LaunchException(LaunchException.FAILED, "interrupted");
+        }
+    }
+
+    static final class TimeoutConverter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return Durations.timeout(text)
+                    .orElseThrow(() -> new TypeConversionException("give a time above 0 and up to 24h, such as 90s"));
         }
     }
 }

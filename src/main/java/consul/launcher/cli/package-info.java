@@ -1,4 +1,4 @@
-/// The `consul-launcher` command: the flow from arguments to a running Consul, and one class for each subcommand.
+/// The `consul-launcher` command: `Launcher` picks the subcommand, and each subcommand has a class.
 @NullMarked
 package consul.launcher.cli;
 

@@ -2,7 +2,11 @@ package consul.launcher.consul;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /// An ACL rule that a feature of the launcher needs.
 public enum AclRule {
@@ -28,7 +32,7 @@ public enum AclRule {
 
     /// The body of `/v1/internal/acl/authorize`.
     ///
-    /// @param node what rules for agents and nodes are asked of
+    /// @param node the node name to check the rules for agents and nodes against
     static String requestBody(List<AclRule> rules, String node) {
         ArrayNode body = JsonNodeFactory.instance.arrayNode();
         for (AclRule rule : rules) {
@@ -39,5 +43,23 @@ public enum AclRule {
                     .put("Segment", segment);
         }
         return body.toString();
+    }
+
+    /// The rules that the response to [#requestBody] denies. It has one element for each rule, in the same order.
+    static Set<AclRule> denied(List<AclRule> asked, String response) throws JsonException {
+        Set<AclRule> denied = EnumSet.noneOf(AclRule.class);
+        if (response.contains("ACL support disabled")) {
+            return denied;
+        }
+        List<Boolean> allowed = Json.list(response, each -> Json.flag(each, "Allow"));
+        if (allowed.size() != asked.size()) {
+            throw new JsonException(asked.size() + " answers are expected");
+        }
+        for (int i = 0; i < asked.size(); i++) {
+            if (!allowed.get(i)) {
+                denied.add(asked.get(i));
+            }
+        }
+        return denied;
     }
 }

@@ -54,16 +54,19 @@ public record AgentSelf(
         for (Map.Entry<String, JsonNode> each : json.path("Meta").properties()) {
             meta.put(each.getKey(), Json.text(each.getValue()));
         }
+        boolean server = Json.flag(config, "Server");
+        Optional<RaftStats> raft = Optional.empty();
+        if (server) {
+            raft = Optional.of(RaftStats.of(json.path("Stats").path("raft")));
+        }
         return new AgentSelf(
                 Json.text(config, "NodeName"),
                 Json.text(config, "NodeID"),
                 Json.text(config, "Datacenter"),
                 Json.text(config, "Version"),
-                Json.flag(config, "Server"),
+                server,
                 Member.of(json.path("Member")),
                 meta,
-                Json.flag(config, "Server")
-                        ? Optional.of(RaftStats.of(json.path("Stats").path("raft")))
-                        : Optional.empty());
+                raft);
     }
 }

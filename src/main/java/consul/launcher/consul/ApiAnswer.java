@@ -15,8 +15,8 @@ public sealed interface ApiAnswer<T> {
     /// @param sent whether the agent may have acted on the request
     record Unreachable<T>(String why, boolean sent) implements ApiAnswer<T> {}
 
-    /// Another agent than the one that this launcher started answers, or it isn't known which one that is; it was
-    /// told to do nothing.
+    /// The agent that answers is not the one that this launcher started, or that can't be checked. It got no request
+    /// that changes anything.
     record Foreign<T>(String why) implements ApiAnswer<T> {}
 
     /// The token is missing or lacks a rule.
@@ -38,6 +38,15 @@ public sealed interface ApiAnswer<T> {
     @SuppressWarnings("unchecked") // every other outcome is without a value
     default <U> ApiAnswer<U> then(Function<T, ApiAnswer<U>> next) {
         return this instanceof Ok(T value) ? next.apply(value) : (ApiAnswer<U>) this;
+    }
+
+    /// Converts the value, if there is one.
+    default <U> ApiAnswer<U> map(Function<T, U> conversion) {
+        return then(value -> new Ok<>(conversion.apply(value)));
+    }
+
+    default boolean isRefusedWith(int httpStatus) {
+        return this instanceof Refused<T> refused && refused.status() == httpStatus;
     }
 
     /// Why there is no value, in one line; of an `Ok`, the value.

@@ -12,18 +12,19 @@ import java.util.List;
 /// @param healthy alive, in contact with the leader, and not far behind its log
 public record AutopilotServer(String id, String serfStatus, boolean voter, boolean healthy) {
 
-    static List<AutopilotServer> list(String text) throws JsonException {
-        JsonNode json = Json.parse(text);
-        // Null until the leader's first check.
-        return json.path("Servers").isMissingNode() && !Json.flag(json, "Healthy")
-                ? List.of()
-                : Json.list(
-                        json,
-                        "Servers",
-                        server -> new AutopilotServer(
-                                Json.text(server, "ID"),
-                                Json.text(server, "SerfStatus"),
-                                Json.flag(server, "Voter"),
-                                Json.flag(server, "Healthy")));
+    static List<AutopilotServer> list(JsonNode health) throws JsonException {
+        // A new leader lists no servers until its first health check.
+        if (!health.has("Servers") && !Json.flag(health, "Healthy")) {
+            return List.of();
+        }
+        return Json.list(health, "Servers", AutopilotServer::of);
+    }
+
+    private static AutopilotServer of(JsonNode json) throws JsonException {
+        return new AutopilotServer(
+                Json.text(json, "ID"),
+                Json.text(json, "SerfStatus"),
+                Json.flag(json, "Voter"),
+                Json.flag(json, "Healthy"));
     }
 }

@@ -27,6 +27,11 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     }
 
     @Override
+    public ApiAnswer<List<Member>> servers() {
+        return own.servers();
+    }
+
+    @Override
     public ApiAnswer<AgentReport> self() {
         return report(own);
     }

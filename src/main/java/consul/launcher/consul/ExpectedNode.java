@@ -14,10 +14,10 @@ import java.util.Optional;
 /// @param dataDirectory where Consul keeps the id otherwise
 public record ExpectedNode(Optional<String> given, Path dataDirectory) {
 
-    /// An id has 36 characters.
+    /// The largest file that is read, in bytes. An id has 36.
     private static final long LONGEST = 1024;
 
-    /// Why an agent with this id isn't the own one; empty if it is. Consul writes the file before it answers.
+    /// Why an agent with this id isn't the expected one; empty if it is. Consul writes the file before it answers.
     Optional<String> differs(String nodeId) {
         String answers = "its node id is " + nodeId + ", ";
         if (given.isPresent()) {
@@ -25,9 +25,10 @@ public record ExpectedNode(Optional<String> given, Path dataDirectory) {
         }
         Path file = dataDirectory.resolve("node-id");
         try {
-            return Files.size(file) > LONGEST || !Files.isRegularFile(file)
-                    ? Optional.of(file + " holds no node id")
-                    : differs(Files.readString(file), nodeId, answers + file + " has another one");
+            if (Files.size(file) > LONGEST || !Files.isRegularFile(file)) {
+                return Optional.of(file + " holds no node id");
+            }
+            return differs(Files.readString(file), nodeId, answers + file + " has another one");
         } catch (NoSuchFileException e) {
             return Optional.of(answers + "and there is no " + file);
         } catch (IOException e) {
@@ -36,7 +37,7 @@ public record ExpectedNode(Optional<String> given, Path dataDirectory) {
         }
     }
 
-    /// As Consul reads an id.
+    /// Ignores case and surrounding white space, as Consul does.
     private static Optional<String> differs(String own, String nodeId, String why) {
         return own.strip().equalsIgnoreCase(nodeId) ? Optional.empty() : Optional.of(why);
     }

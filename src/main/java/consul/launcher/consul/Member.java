@@ -53,13 +53,14 @@ public record Member(String name, String address, int port, Status status, Map<S
         return isServer() && status == Status.ALIVE;
     }
 
-    /// `ip:port` of a server's raft: the member's address and its tag `port`; of a client without a port.
+    /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.
     public String raftAddress() {
         return hostAndPort(address, tags.getOrDefault("port", ""));
     }
 
     public static String hostAndPort(String host, Object port) {
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        String literal = host.contains(":") ? "[" + host + "]" : host;
+        return literal + ":" + port;
     }
 
     /// The address in `ip:port`, without brackets.

@@ -37,9 +37,10 @@ final class Pem {
                 throw new TlsException(file + " holds no private key without a password");
             }
             byte[] der = Base64.getMimeDecoder().decode(key.group(2));
-            return KeyFactory.getInstance(publicKey.getAlgorithm())
-                    .generatePrivate(new PKCS8EncodedKeySpec(
-                            key.group(1).equals("PRIVATE KEY") ? der : pkcs8(der, publicKey.getEncoded())));
+            if (!key.group(1).equals("PRIVATE KEY")) {
+                der = pkcs8(der, publicKey.getEncoded());
+            }
+            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(der));
         } catch (TlsException e) {
             throw e;
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -49,12 +50,19 @@ final class Pem {
     }
 
     /// Wraps a key of an older format in PKCS#8 (RFC 5208, section 5): a version, the algorithm, and the key as it is.
-    ///
-    /// @param publicKey begins with the same algorithm
     private static byte[] pkcs8(byte[] key, byte[] publicKey) {
-        int start = publicKey[1] >= 0 ? 2 : 2 + (publicKey[1] & 0x7f);
-        byte[] algorithm = Arrays.copyOfRange(publicKey, start, start + 2 + publicKey[start + 1]);
-        return element(SEQUENCE, VERSION, algorithm, element(OCTET_STRING, key));
+        return element(SEQUENCE, VERSION, algorithm(publicKey), element(OCTET_STRING, key));
+    }
+
+    /// The algorithm of an encoded public key, which is the first element of its sequence.
+    private static byte[] algorithm(byte[] publicKey) {
+        // An element starts with a type byte and a length byte. With its top bit set, that counts more length bytes.
+        int start = 2;
+        if ((publicKey[1] & 0x80) != 0) {
+            start += publicKey[1] & 0x7f;
+        }
+        int length = 2 + publicKey[start + 1];
+        return Arrays.copyOfRange(publicKey, start, start + length);
     }
 
     /// A DER element, with its length in as few bytes as possible.

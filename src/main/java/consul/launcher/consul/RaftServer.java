@@ -1,7 +1,9 @@
 package consul.launcher.consul;
 
 import consul.launcher.json.JsonException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A server of the raft configuration.
@@ -18,10 +20,12 @@ public record RaftServer(String id, String address, boolean voter) {
         if (!text.matches("\\[(" + PRINTED + " ?)*]")) {
             throw new JsonException("latest_configuration is no list of Suffrage, ID and Address");
         }
-        return PRINTED.matcher(text)
-                .results()
-                .map(server -> new RaftServer(
-                        server.group(2), server.group(3), server.group(1).equals("Voter")))
-                .toList();
+        List<RaftServer> servers = new ArrayList<>();
+        Matcher server = PRINTED.matcher(text);
+        while (server.find()) {
+            boolean voter = server.group(1).equals("Voter");
+            servers.add(new RaftServer(server.group(2), server.group(3), voter));
+        }
+        return servers;
     }
 }

@@ -11,8 +11,7 @@ import java.util.Optional;
 /// A server's own view of its raft log.
 ///
 /// @param state `Leader`, `Follower`, `Candidate` or `Shutdown`
-/// @param lastTerm the term of the last entry that it holds. A higher one makes the better log, whatever the indexes
-/// are
+/// @param lastTerm the term of the last entry that it holds. Raft compares logs by term first, then by index
 /// @param lastIndex the index of that entry, which is in the log, or in the snapshot
 /// @param commitIndex 0 until it has heard of a leader since its start
 /// @param lastContact since it last heard of a leader, zero on the leader itself; empty: never since its start
@@ -30,7 +29,7 @@ public record RaftStats(
         configuration = List.copyOf(configuration);
     }
 
-    /// All values are strings.
+    /// Reads `Stats.raft` of `/v1/agent/self`, where numbers are strings too.
     static RaftStats of(JsonNode json) throws JsonException {
         String contact = Json.text(json, "last_contact");
         Optional<Duration> lastContact = Durations.parse(contact);
@@ -39,10 +38,11 @@ public record RaftStats(
         }
         long log = Json.number(json, "last_log_index");
         long snapshot = Json.number(json, "last_snapshot_index");
+        // A snapshot is ahead of the log after a recovery.
+        long lastTerm = Json.number(json, snapshot > log ? "last_snapshot_term" : "last_log_term");
         return new RaftStats(
                 Json.text(json, "state"),
-                // A snapshot is ahead of the log after a recovery.
-                Json.number(json, snapshot > log ? "last_snapshot_term" : "last_log_term"),
+                lastTerm,
                 Math.max(log, snapshot),
                 Json.number(json, "commit_index"),
                 Json.number(json, "applied_index"),

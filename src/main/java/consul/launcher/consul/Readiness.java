@@ -3,7 +3,7 @@ package consul.launcher.consul;
 import java.util.List;
 import java.util.Optional;
 
-/// Whether an agent can be used. Each answer is why not, in one line; empty if it can.
+/// Checks whether an agent can be used. Each method returns the problem in one line, or empty if there is none.
 public final class Readiness {
 
     private Readiness() {}
@@ -27,8 +27,7 @@ public final class Readiness {
     /// about the leader.
     public static Optional<String> problemReaching(ConsulClient agent, String leader) {
         ApiAnswer<String> answer = agent.readFromLeader();
-        boolean notForwarded = answer instanceof ApiAnswer.Refused<String> refused && refused.status() == 500;
-        if (notForwarded || answer instanceof ApiAnswer.Unreachable) {
+        if (answer.isRefusedWith(500) || answer instanceof ApiAnswer.Unreachable) {
             return Optional.of("the agent names the leader " + leader + " but can't reach it: " + answer.describe());
         }
         return Optional.empty();
@@ -37,11 +36,19 @@ public final class Readiness {
     /// Whether, besides that, this server is a healthy voter in the eyes of autopilot. Needs the rules
     /// `agent = "read"` and `operator = "read"`.
     public static Optional<String> problemAsVoter(ConsulClient agent) {
-        return problem(agent).or(() -> {
-            ApiAnswer<Optional<String>> answer = agent.nodeId()
-                    .then(id -> agent.autopilotHealth().then(servers -> new ApiAnswer.Ok<>(voterProblem(id, servers))));
-            return answer instanceof ApiAnswer.Ok(Optional<String> problem) ? problem : Optional.of(answer.describe());
-        });
+        Optional<String> problem = problem(agent);
+        if (problem.isPresent()) {
+            return problem;
+        }
+        ApiAnswer<String> nodeId = agent.nodeId();
+        if (!(nodeId instanceof ApiAnswer.Ok(String id))) {
+            return Optional.of(nodeId.describe());
+        }
+        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
+        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
+            return Optional.of(health.describe());
+        }
+        return voterProblem(id, servers);
     }
 
     private static Optional<String> voterProblem(String id, List<AutopilotServer> servers) {
@@ -56,9 +63,10 @@ public final class Readiness {
         if (!self.get().voter()) {
             return Optional.of("this server is not a voter yet");
         }
-        return self.get().healthy()
-                ? Optional.empty()
-                : Optional.of("this server is a voter, but not healthy: serf status "
-                        + self.get().serfStatus());
+        if (!self.get().healthy()) {
+            return Optional.of("this server is a voter, but not healthy: serf status "
+                    + self.get().serfStatus());
+        }
+        return Optional.empty();
     }
 }

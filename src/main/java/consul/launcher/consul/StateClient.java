@@ -1,16 +1,18 @@
 package consul.launcher.consul;
 
+import static consul.launcher.consul.ApiRequest.encode;
+import static consul.launcher.consul.ApiRequest.get;
+import static consul.launcher.consul.ApiRequest.put;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.config.InstanceId;
 import consul.launcher.json.Json;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import consul.launcher.json.JsonException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes and tokens,
 /// and the service that shows how old the newest snapshot is.
@@ -32,123 +34,147 @@ public record StateClient(ConsulClient agent) {
     private static final String SESSIONS = "session = \"write\"";
     private static final String ACL = "acl = \"read\"";
 
-    /// Consul's own policies and its anonymous token have ids that begin so.
+    /// The prefix of the ids of Consul's built-in policies and its anonymous token.
     private static final String BUILT_IN = "00000000-0000-0000-0000-0000000000";
 
     /// Reads a key; empty if there is none.
     ///
     /// @param stale whether this server's own copy is enough
     public ApiAnswer<Optional<String>> key(String key, boolean stale) {
-        return orWithout404(
-                agent.call("GET", "/v1/kv/" + key + "?raw&" + (stale ? "stale" : "consistent"), KEYS, "", Optional::of),
-                Optional.empty());
+        String consistency = stale ? "stale" : "consistent";
+        ApiRequest request = get("/v1/kv/" + key + "?raw&" + consistency).needing(KEYS);
+        return orIfNotFound(agent.transport().text(request, Optional::of), Optional.empty());
     }
 
+    /// Creates a key; false if it exists already.
     public ApiAnswer<Boolean> create(String key, String value) {
-        return agent.call("PUT", "/v1/kv/" + key + "?cas=0", KEYS, value, StateClient::isTrue);
+        return putKey(key + "?cas=0", value).map(StateClient::isTrue);
     }
 
     /// Takes a lock, or keeps it; false while another session has it.
     public ApiAnswer<Boolean> lock(String key, String value, String session) {
-        return agent.call("PUT", "/v1/kv/" + key + "?acquire=" + session, KEYS, value, StateClient::isTrue);
+        return putKey(key + "?acquire=" + session, value).map(StateClient::isTrue);
     }
 
-    /// Creates a session, which ends between one and two times `life` after it was renewed last.
-    public ApiAnswer<String> session(Duration life) {
-        String body = Json.newObject()
-                .put("Name", "consul-launcher")
-                .put("TTL", life.toSeconds() + "s")
-                .toString();
-        return agent.call("PUT", "/v1/session/create", SESSIONS, body, text -> Json.text(Json.parse(text), "ID"));
-    }
-
-    public ApiAnswer<String> renew(String session) {
-        return agent.call("PUT", "/v1/session/renew/" + session, SESSIONS, "", text -> text);
-    }
-
-    /// Gives a lock back. A session that ends with its lock keeps others from it for 15 s more.
+    /// Releases a lock. If its session ends instead, nobody can take the lock for another 15 s.
     public ApiAnswer<String> release(String key, String value, String session) {
-        return agent.call("PUT", "/v1/kv/" + key + "?release=" + session, KEYS, value, text -> text);
+        return putKey(key + "?release=" + session, value);
     }
 
-    /// The keys and, with a slash at the end, the directories at the top.
-    public ApiAnswer<List<String>> keys() {
-        return orWithout404(
-                list("/v1/kv/?keys&separator=/&consistent", "key_prefix \"\" = \"list\"", Json::text), List.of());
-    }
-
-    public ApiAnswer<List<String>> nodes() {
-        return list("/v1/catalog/nodes?consistent", AclRule.NODE_READ.text(), node -> Json.text(node, "Node"));
-    }
-
-    /// The EC2 instance in a member's node metadata; empty if the catalog has none or can't be read. A server that once
-    /// had a leader answers this without one.
-    public Optional<String> registeredInstance(Member member) {
-        String name = URLEncoder.encode(member.name(), StandardCharsets.UTF_8).replace("+", "%20");
-        String path = "/v1/catalog/node/" + name + "?stale";
-        ApiAnswer<JsonNode> answer = agent.call("GET", path, AclRule.NODE_READ.text(), "", Json::parse);
-        JsonNode node = answer.toOptional().orElse(MissingNode.getInstance()).path("Node");
-        // An earlier server may have had the same name.
-        if (!member.id().equals(Optional.of(node.path("ID").asText()))) {
-            return Optional.empty();
-        }
-        return Optional.of(node.path("Meta").path(NodeInstance.KEY).asText()).filter(InstanceId::isOne);
-    }
-
-    /// The policies that Consul doesn't make itself, and the tokens beside the anonymous one. The first of these is the
-    /// initial management token, which every cluster with ACLs has.
-    public ApiAnswer<List<String>> tokensAndPolicies() {
-        Json.Mapper<String> policy =
-                json -> Json.text(json, "ID").startsWith(BUILT_IN) ? "" : "policy " + Json.text(json, "Name");
-        return list("/v1/acl/policies", ACL, policy)
-                .then(policies -> list("/v1/acl/tokens", ACL, json -> Json.text(json, "AccessorID"))
-                        .then(tokens -> new ApiAnswer.Ok<>(Stream.concat(
-                                        policies.stream().filter(text -> !text.isEmpty()),
-                                        tokens.stream()
-                                                .filter(id -> !id.startsWith(BUILT_IN))
-                                                .skip(1)
-                                                .map(id -> "token " + id))
-                                .toList())));
-    }
-
-    private ApiAnswer<List<String>> list(String path, String rule, Json.Mapper<String> mapper) {
-        return agent.call("GET", path, rule, "", text -> Json.list(text, mapper));
+    private ApiAnswer<String> putKey(String keyAndQuery, String value) {
+        return agent.change(put("/v1/kv/" + keyAndQuery).needing(KEYS).withBody(value));
     }
 
     private static boolean isTrue(String text) {
         return text.strip().equals("true");
     }
 
-    /// Registers a service without an address at the agent, or renews it, with a check that turns critical by itself.
+    /// Creates a session, which ends between one and two times `life` after its last renewal.
+    public ApiAnswer<String> session(Duration life) {
+        ObjectNode body = Json.newObject().put("Name", "consul-launcher").put("TTL", life.toSeconds() + "s");
+        ApiRequest request = put("/v1/session/create").needing(SESSIONS).withBody(body.toString());
+        return agent.change(request, json -> Json.text(json, "ID"));
+    }
+
+    public ApiAnswer<String> renew(String session) {
+        return agent.change(put("/v1/session/renew/" + session).needing(SESSIONS));
+    }
+
+    /// The top-level keys and directories. A directory ends with a slash.
+    public ApiAnswer<List<String>> keys() {
+        ApiRequest request = get("/v1/kv/?keys&separator=/&consistent").needing("key_prefix \"\" = \"list\"");
+        return orIfNotFound(agent.transport().list(request, Json::text), List.of());
+    }
+
+    /// The names of the catalog's nodes.
+    public ApiAnswer<List<String>> nodes() {
+        ApiRequest request = get("/v1/catalog/nodes?consistent").needing(AclRule.NODE_READ);
+        return agent.transport().list(request, node -> Json.text(node, "Node"));
+    }
+
+    /// The EC2 instance in a member's node metadata; empty if the catalog has none or can't be read. A server that once
+    /// had a leader answers this without one.
+    public Optional<String> registeredInstance(Member member) {
+        ApiRequest request =
+                get("/v1/catalog/node/" + encode(member.name()) + "?stale").needing(AclRule.NODE_READ);
+        ApiAnswer<JsonNode> answer = agent.transport().json(request, json -> json.path("Node"));
+        if (!(answer instanceof ApiAnswer.Ok(JsonNode node))) {
+            return Optional.empty();
+        }
+        // An earlier server may have had the same name.
+        if (!member.id().equals(Optional.of(node.path("ID").asText()))) {
+            return Optional.empty();
+        }
+        String instance = node.path("Meta").path(NodeInstance.KEY).asText();
+        return Optional.of(instance).filter(InstanceId::isOne);
+    }
+
+    /// The policies and tokens that somebody added to the cluster, as `policy NAME` and `token ACCESSOR_ID`.
+    public ApiAnswer<List<String>> tokensAndPolicies() {
+        ApiAnswer<List<Policy>> answer =
+                agent.transport().list(get("/v1/acl/policies").needing(ACL), Policy::of);
+        return answer.then(policies -> accessorIds().map(tokens -> added(policies, tokens)));
+    }
+
+    private ApiAnswer<List<String>> accessorIds() {
+        return agent.transport().list(get("/v1/acl/tokens").needing(ACL), json -> Json.text(json, "AccessorID"));
+    }
+
+    private static List<String> added(List<Policy> policies, List<String> accessorIds) {
+        List<String> added = new ArrayList<>();
+        for (Policy policy : policies) {
+            if (!policy.id().startsWith(BUILT_IN)) {
+                added.add("policy " + policy.name());
+            }
+        }
+        // One token doesn't count: every cluster with ACLs has an initial management token.
+        List<String> tokens = accessorIds.stream()
+                .filter(id -> !id.startsWith(BUILT_IN))
+                .skip(1)
+                .toList();
+        for (String id : tokens) {
+            added.add("token " + id);
+        }
+        return added;
+    }
+
+    private record Policy(String id, String name) {
+        static Policy of(JsonNode json) throws JsonException {
+            return new Policy(Json.text(json, "ID"), Json.text(json, "Name"));
+        }
+    }
+
+    /// Registers a service without an address at the agent, or renews it, with a TTL check.
     ///
-    /// @param life until then
+    /// @param life how long the check passes before it turns critical
     /// @param note shown with the check
     public ApiAnswer<String> register(String service, Duration life, String note) {
-        String rule = "service \"" + service + "\" = \"write\"";
+        String rule = writeRule(service);
         ObjectNode body = Json.newObject().put("Name", service);
         body.putObject("Check")
                 .put("CheckID", service)
                 .put("TTL", life.toSeconds() + "s")
                 .put("Status", "passing");
-        String path = "/v1/agent/check/pass/" + service + "?note="
-                + URLEncoder.encode(note, StandardCharsets.UTF_8).replace("+", "%20");
-        return agent.call("PUT", "/v1/agent/service/register", rule, body.toString(), text -> text)
-                .then(_ -> agent.call("PUT", path, rule, "", text -> text));
+        ApiRequest register = put("/v1/agent/service/register").needing(rule).withBody(body.toString());
+        ApiRequest pass =
+                put("/v1/agent/check/pass/" + service + "?note=" + encode(note)).needing(rule);
+        return agent.change(register).then(_ -> agent.change(pass));
     }
 
-    /// Takes a service away from the agent, if it is there. Asked for first, since Consul logs a warning otherwise.
+    /// Removes a service from the agent. Looks it up first, since Consul logs a warning if there is none to remove.
     public ApiAnswer<String> deregister(String service) {
-        String rule = "service \"" + service + "\" = \"write\"";
-        return orWithout404(
-                agent.call("GET", "/v1/agent/service/" + service, rule, "", _ -> "")
-                        .then(_ ->
-                                agent.call("PUT", "/v1/agent/service/deregister/" + service, rule, "", text -> text)),
-                "");
+        String rule = writeRule(service);
+        ApiRequest lookUp = get("/v1/agent/service/" + service).needing(rule);
+        ApiRequest remove = put("/v1/agent/service/deregister/" + service).needing(rule);
+        ApiAnswer<String> answer = agent.transport().text(lookUp).then(_ -> agent.change(remove));
+        return orIfNotFound(answer, "");
     }
 
-    private static <T> ApiAnswer<T> orWithout404(ApiAnswer<T> answer, T none) {
-        return answer instanceof ApiAnswer.Refused<T> refused && refused.status() == 404
-                ? new ApiAnswer.Ok<>(none)
-                : answer;
+    private static String writeRule(String service) {
+        return "service \"" + service + "\" = \"write\"";
+    }
+
+    private static <T> ApiAnswer<T> orIfNotFound(ApiAnswer<T> answer, T fallback) {
+        return answer.isRefusedWith(404) ? new ApiAnswer.Ok<>(fallback) : answer;
     }
 }

@@ -42,7 +42,7 @@ final class Tls {
             context.init(keys(settings), new TrustManager[] {trust}, null);
             builder.sslSocketFactory(context.getSocketFactory(), trust);
             if (!settings.verifies()) {
-                // CONSUL_HTTP_SSL_VERIFY=false: what its user asked for, as Consul's own tools do it.
+                // CONSUL_HTTP_SSL_VERIFY=false also skips the check of the name, as in Consul's own tools.
                 builder.hostnameVerifier((_, _) -> true);
             }
             return new Http(builder);
@@ -60,7 +60,7 @@ final class Tls {
         if (settings.authorities().isPresent()) {
             files.addAll(files(settings.authorities().get()));
         }
-        KeyStore store = store();
+        KeyStore store = emptyStore();
         for (Path file : files) {
             for (Certificate authority : certificates(file)) {
                 store.setCertificateEntry("authority-" + store.size(), authority);
@@ -79,7 +79,7 @@ final class Tls {
         }
     }
 
-    private static KeyStore store() throws GeneralSecurityException, IOException {
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, NO_PASSWORD);
         return store;
@@ -97,7 +97,7 @@ final class Tls {
         }
         List<Certificate> chain = certificates(certificate.get());
         PrivateKey secret = Pem.privateKey(key.get(), chain.getFirst().getPublicKey());
-        KeyStore store = store();
+        KeyStore store = emptyStore();
         store.setKeyEntry("client", secret, NO_PASSWORD, chain.toArray(Certificate[]::new));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
@@ -124,12 +124,12 @@ final class Tls {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) {
-            // unused
+            // Only servers check clients.
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) {
-            // any
+            // Every certificate is accepted.
         }
 
         @Override

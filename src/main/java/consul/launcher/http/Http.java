@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.ProtocolException;
 import java.net.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,15 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import okhttp3.Call;
-import okhttp3.Connection;
 import okhttp3.ConnectionSpec;
-import okhttp3.EventListener;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import okhttp3.ResponseBody;
 import okio.BufferedSink;
 import okio.BufferedSource;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +33,14 @@ public final class Http {
     private static final Duration LONGEST_TRANSFER = Duration.ofHours(1);
     private static final int LONGEST_TEXT = 64 * 1024;
 
+    /// okhttp takes a timeout of zero for no limit, and throws for any other below a millisecond.
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(1);
+
+    /// Reads a response while its connection is open.
+    public interface ResponseReader<T> {
+        T read(Response response) throws IOException;
+    }
+
     private final OkHttpClient client;
 
     /// @param settings [#settings] with the caller's changes, such as certificates or a proxy
@@ -41,14 +48,23 @@ public final class Http {
         this.client = settings.build();
     }
 
-    /// No proxy, no redirects, and no repetition but okhttp's own of a 503 that says `Retry-After: 0`.
+    /// No proxy, no redirects, no retries.
     public static OkHttpClient.Builder settings() {
         return new OkHttpClient.Builder()
                 .proxy(Proxy.NO_PROXY)
                 .followRedirects(false)
                 .followSslRedirects(false)
                 .retryOnConnectionFailure(false)
-                .fastFallback(false);
+                .fastFallback(false)
+                .addNetworkInterceptor(Http::withoutRetryAfter);
+    }
+
+    /// okhttp repeats any request, even a PUT, after a 503 with `Retry-After: 0`. No setting turns that off.
+    private static Response withoutRetryAfter(Interceptor.Chain chain) throws IOException {
+        return chain.proceed(chain.request())
+                .newBuilder()
+                .removeHeader("Retry-After")
+                .build();
     }
 
     /// The [#settings] for `http://` only, with which okhttp doesn't load the JDK's TLS and its trust store.
@@ -75,63 +91,63 @@ public final class Http {
     /// @param maxBytes the largest body that is accepted
     /// @throws HttpException if there is no response; [HttpException#kind] tells why
     public HttpResponse send(Request request, Duration timeout, int maxBytes) throws HttpException {
-        return execute(request, timeout, timeout.multipliedBy(2), response -> {
-            BufferedSource source = response.body().source();
-            if (source.request(maxBytes + 1L)) {
-                throw new HttpException(Kind.TOO_LONG, response.code(), "more than " + maxBytes + " bytes");
-            }
-            return source.readUtf8();
-        });
+        return stream(request, timeout, response -> withBody(response, text(response, maxBytes)));
+    }
+
+    /// Sends a request and hands the response to a reader, which must limit how much it reads.
+    ///
+    /// @param timeout for the connection, and again for the response
+    public <T> T stream(Request request, Duration timeout, ResponseReader<T> reader) throws HttpException {
+        Duration usable = timeout.compareTo(SHORTEST_TIMEOUT) < 0 ? SHORTEST_TIMEOUT : timeout;
+        return execute(request, usable, usable.multipliedBy(2), reader);
+    }
+
+    /// Reads the whole body of a response.
+    ///
+    /// @throws HttpException if it is larger than `maxBytes`
+    public static String text(Response response, int maxBytes) throws IOException {
+        BufferedSource source = response.body().source();
+        if (source.request(maxBytes + 1L)) {
+            throw new HttpException(Kind.TOO_LONG, response.code(), "more than " + maxBytes + " bytes");
+        }
+        return source.readUtf8();
     }
 
     /// Sends a request whose body is a file, through a small buffer.
     ///
-    /// @param pause how long nothing may happen
+    /// @param pause how long the transfer may stall
     /// @param progress gets the number of bytes sent so far
     public HttpResponse upload(Request request, Path file, Duration pause, LongConsumer progress) throws HttpException {
-        RequestBody body = new RequestBody() {
-
-            @Override
-            public @Nullable MediaType contentType() {
-                return null;
-            }
-
-            @Override
-            public long contentLength() throws IOException {
-                return Files.size(file);
-            }
-
-            @Override
-            public void writeTo(BufferedSink sink) throws IOException {
-                try (InputStream in = Files.newInputStream(file)) {
-                    copy(in, sink.outputStream(), progress);
-                }
-            }
-        };
-        Request withFile = request.newBuilder().method(request.method(), body).build();
-        return execute(withFile, pause, LONGEST_TRANSFER, response -> text(response.body()));
+        Request withFile = request.newBuilder()
+                .method(request.method(), new FileBody(file, progress))
+                .build();
+        return execute(withFile, pause, LONGEST_TRANSFER, Http::withStartOfBody);
     }
 
     /// Sends a request without a body, and copies the response's body into a file if the status is 200.
     ///
-    /// @param pause how long nothing may happen
+    /// @param pause how long the transfer may stall
     /// @param progress gets the number of bytes received so far
     public HttpResponse download(Request request, Path file, Duration pause, LongConsumer progress)
             throws HttpException {
         return execute(request, pause, LONGEST_TRANSFER, response -> {
             if (response.code() != 200) {
-                return text(response.body());
+                return withStartOfBody(response);
             }
             try (OutputStream out = Files.newOutputStream(file)) {
                 copy(response.body().byteStream(), out, progress);
             }
-            return "";
+            return withBody(response, "");
         });
     }
 
-    /// The beginning of what a server says besides a file.
-    private static String text(ResponseBody body) throws IOException {
-        return new String(body.byteStream().readNBytes(LONGEST_TEXT), StandardCharsets.UTF_8);
+    private static HttpResponse withStartOfBody(Response response) throws IOException {
+        byte[] start = response.body().byteStream().readNBytes(LONGEST_TEXT);
+        return withBody(response, new String(start, StandardCharsets.UTF_8));
+    }
+
+    private static HttpResponse withBody(Response response, String body) {
+        return new HttpResponse(response.code(), response.headers(), body);
     }
 
     private static void copy(InputStream in, OutputStream out, LongConsumer progress) throws IOException {
@@ -144,54 +160,71 @@ public final class Http {
         }
     }
 
-    /// What is done with the body of a response.
-    private interface BodyReader {
-        String read(Response response) throws IOException;
-    }
-
-    private HttpResponse execute(Request request, Duration timeout, Duration limit, BodyReader reader)
+    private <T> T execute(Request request, Duration pause, Duration total, ResponseReader<T> reader)
             throws HttpException {
-        Progress progress = new Progress();
-        Call call = client.newBuilder()
-                .connectTimeout(timeout)
-                .readTimeout(timeout)
-                .writeTimeout(timeout)
-                .callTimeout(limit)
+        CallProgress progress = new CallProgress();
+        OkHttpClient limited = client.newBuilder()
+                .connectTimeout(pause)
+                .readTimeout(pause)
+                .writeTimeout(pause)
+                .callTimeout(total)
                 .eventListener(progress)
-                .build()
-                .newCall(request);
-        try (Response response = call.execute()) {
-            progress.status = response.code();
-            return new HttpResponse(progress.status, response.headers(), reader.read(response));
+                .build();
+        Request sent = request.newBuilder()
+                // Without retries, a pooled connection to an agent that has restarted would fail the next request.
+                .header("Connection", "close")
+                // Otherwise okhttp asks for gzip, which only costs time on a local connection.
+                .header("Accept-Encoding", "identity")
+                .build();
+        try (Response response = responseOf(limited.newCall(sent))) {
+            return reader.read(response);
         } catch (HttpException e) {
             throw e;
         } catch (InterruptedIOException e) {
-            throw HttpException.timeout(progress.connected, progress.status, timeout);
+            throw progress.timedOut(pause);
         } catch (IOException e) {
-            throw new HttpException(progress.connected ? Kind.BROKEN : Kind.REFUSED, progress.status, reason(e));
+            throw progress.failed(e);
         } finally {
-            // Kept, a connection would cost a thread that waits to close it.
+            // An HTTP/2 connection would stay in the pool after a call that failed.
             client.connectionPool().evictAll();
         }
     }
 
-    private static String reason(Throwable e) {
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
+    private static Response responseOf(Call call) throws IOException {
+        try {
+            return call.execute();
+        } catch (IllegalStateException e) {
+            // okhttp throws this for a negative status code.
+            throw new ProtocolException(e.getMessage());
         }
-        return HttpException.reason(cause);
     }
 
-    /// How far a call got.
-    private static final class Progress extends EventListener {
+    /// A file as a request's body, which reports how much of it was sent.
+    private static final class FileBody extends RequestBody {
 
-        private boolean connected;
-        private int status;
+        private final Path file;
+        private final LongConsumer progress;
+
+        FileBody(Path file, LongConsumer progress) {
+            this.file = file;
+            this.progress = progress;
+        }
 
         @Override
-        public void connectionAcquired(Call call, Connection connection) {
-            connected = true;
+        public @Nullable MediaType contentType() {
+            return null;
+        }
+
+        @Override
+        public long contentLength() throws IOException {
+            return Files.size(file);
+        }
+
+        @Override
+        public void writeTo(BufferedSink sink) throws IOException {
+            try (InputStream in = Files.newInputStream(file)) {
+                copy(in, sink.outputStream(), progress);
+            }
         }
     }
 }

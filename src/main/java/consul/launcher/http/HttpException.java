@@ -1,8 +1,6 @@
 package consul.launcher.http;
 
 import java.io.IOException;
-import java.net.UnknownHostException;
-import java.time.Duration;
 
 /// A request without a complete response.
 public final class HttpException extends IOException {
@@ -10,7 +8,7 @@ public final class HttpException extends IOException {
     private static final long serialVersionUID = 1;
 
     public enum Kind {
-        /// No connection in time: packets vanish.
+        /// No connection was made in time, as when a firewall drops the packets.
         NO_CONNECTION,
         /// The connection was refused, or there is no route to the address.
         REFUSED,
@@ -25,31 +23,11 @@ public final class HttpException extends IOException {
     private final Kind kind;
     private final int status;
 
-    /// @param status of the response, 0 if that much didn't come
+    /// @param status of the response, 0 if none arrived
     public HttpException(Kind kind, int status, String message) {
         super(message);
         this.kind = kind;
         this.status = status;
-    }
-
-    static HttpException timeout(boolean connected, int status, Duration timeout) {
-        long millis = timeout.toMillis();
-        String time = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
-        if (!connected) {
-            return new HttpException(Kind.NO_CONNECTION, 0, "no connection within " + time);
-        }
-        return new HttpException(
-                Kind.SILENT,
-                status,
-                status == 0 ? "connected, but no answer within " + time : "the body did not end in time");
-    }
-
-    /// What went wrong, in words. The JDK's message for an unknown host is its name alone.
-    static String reason(Throwable cause) {
-        String message = cause.getMessage();
-        return cause instanceof UnknownHostException
-                ? "unknown host " + message
-                : message == null ? cause.getClass().getSimpleName() : message;
     }
 
     public Kind kind() {
@@ -60,8 +38,8 @@ public final class HttpException extends IOException {
         return status;
     }
 
-    /// Whether the server may have acted on the request. Consul closes a connection above its limit before it reads
-    /// from it.
+    /// Whether the server may have acted on the request. A connection that is closed without an answer doesn't
+    /// count: Consul closes connections above its limit before it reads from them.
     public boolean isSent() {
         return kind == Kind.SILENT || status > 0;
     }

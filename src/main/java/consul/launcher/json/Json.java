@@ -2,7 +2,6 @@ package consul.launcher.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -24,15 +24,9 @@ public final class Json {
     /// Keys, values and brackets of one tree. The heap has 32 MB, and Consul's largest documents have some thousand.
     static final int MAX_TOKENS = 150_000;
 
-    private static final int MAX_ELEMENTS = 50_000;
-
-    private static final StreamReadConstraints LIST_LIMITS =
-            StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build();
-    private static final StreamReadConstraints TREE_LIMITS =
-            LIST_LIMITS.rebuild().maxTokenCount(MAX_TOKENS).build();
-
-    private static final JsonFactory LISTS = factory(LIST_LIMITS);
-    private static final JsonMapper TREES = JsonMapper.builder(factory(TREE_LIMITS))
+    private static final JsonFactory PARSERS =
+            factory(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS));
+    private static final JsonMapper TREES = JsonMapper.builder(PARSERS)
             .disable(JsonNodeFeature.READ_NULL_PROPERTIES)
             .build();
 
@@ -43,8 +37,10 @@ public final class Json {
 
     private Json() {}
 
-    private static JsonFactory factory(StreamReadConstraints limits) {
-        return JsonFactory.builder().streamReadConstraints(limits).build();
+    /// Parsers with these limits and the limit of depth.
+    static JsonFactory factory(StreamReadConstraints.Builder limits) {
+        StreamReadConstraints all = limits.maxNestingDepth(MAX_DEPTH).build();
+        return JsonFactory.builder().streamReadConstraints(all).build();
     }
 
     /// An empty object to fill. Its `toString` is JSON.
@@ -59,20 +55,26 @@ public final class Json {
             if (parser.nextToken() == null) {
                 throw JsonException.at(text, 0, "there is nothing but white space");
             }
-            JsonNode value = TREES.readTree(parser);
+            JsonNode value = readValue(parser);
             requireEnd(parser, text);
-            return value.isNull() ? MissingNode.getInstance() : value;
+            return value;
         } catch (IOException e) {
             throw JsonException.of(e);
         }
+    }
+
+    /// Reads the value that starts at the parser's current token.
+    static JsonNode readValue(JsonParser parser) throws IOException {
+        JsonNode value = TREES.readTree(parser);
+        return value.isNull() ? MissingNode.getInstance() : value;
     }
 
     /// @throws JsonException if the text is neither an object nor `null`
     public static JsonNode parseObject(String text) throws JsonException {
         JsonNode value = parse(text);
         if (!value.isObject() && !value.isMissingNode()) {
-            throw JsonException.at(
-                    text, text.length() - text.stripLeading().length(), "expected { to open a JSON object");
+            int start = text.length() - text.stripLeading().length();
+            throw JsonException.at(text, start, "expected { to open a JSON object");
         }
         return value;
     }
@@ -86,25 +88,10 @@ public final class Json {
         }
     }
 
-    /// Reads a list with one tree for each element, since the tree of a long list wouldn't fit into the heap.
+    /// Reads a list that is in memory already. [JsonList] reads one from a stream.
     public static <T> List<T> list(String text, Mapper<T> mapper) throws JsonException {
-        try (JsonParser parser = LISTS.createParser(text)) {
-            if (parser.nextToken() != JsonToken.START_ARRAY) {
-                throw new JsonException("expected [ to open a list");
-            }
-            List<T> all = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                if (all.size() == MAX_ELEMENTS) {
-                    throw new JsonException("more than " + MAX_ELEMENTS + " elements");
-                }
-                int start = (int) parser.currentTokenLocation().getCharOffset();
-                parser.skipChildren();
-                parser.finishToken();
-                int end = (int) parser.currentLocation().getCharOffset();
-                all.add(mapper.map(parse(text.substring(start, end))));
-            }
-            requireEnd(parser, text);
-            return all;
+        try {
+            return JsonList.map(new StringReader(text), mapper);
         } catch (IOException e) {
             throw JsonException.of(e);
         }

@@ -24,6 +24,7 @@ public final class JsonException extends Exception {
             Map.entry("comment?", "JSON has no comments"),
             Map.entry("nesting depth", "nested deeper than " + Json.MAX_DEPTH + " levels"),
             Map.entry("Token count", "more than " + Json.MAX_TOKENS + " keys, values and brackets"),
+            Map.entry("Document length", "more than " + JsonList.MAX_CHARACTERS + " characters"),
             Map.entry("exceeds the maximum", "a key or a number is too long"));
 
     public JsonException(String message) {

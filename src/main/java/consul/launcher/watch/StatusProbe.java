@@ -35,7 +35,7 @@ final class StatusProbe {
 
     AgentStatus statusOfReadyAgent() {
         backoff.reset();
-        return counted(agent.status(profile.has(Duty.QUORUM)));
+        return counted(profile.has(Duty.QUORUM) ? agent.statusWithContact() : agent.status());
     }
 
     AgentStatus statusOfUnreadyAgent() {
@@ -49,7 +49,7 @@ final class StatusProbe {
         if (backoff.skipsPoll()) {
             return NO_LEADER;
         }
-        ApiAnswer<List<Member>> servers = agent.members();
+        ApiAnswer<List<Member>> servers = agent.servers();
         if (servers instanceof ApiAnswer.Denied) {
             backoff.failed();
             return agent.leader();

@@ -213,6 +213,7 @@ final class ConsulClientTest {
                 ConsulClient::self,
                 ConsulClient::nodeId,
                 ConsulClient::members,
+                ConsulClient::servers,
                 ConsulClient::autopilotHealth,
                 ConsulClient::transferLeader);
         List<String> bodies = List.of(
@@ -334,7 +335,7 @@ final class ConsulClientTest {
                 new MockResponse.Builder().addHeader("X-Consul-KnownLeader", Boolean.toString(knowsLeader));
         server.answers(millis == null ? stale : stale.addHeader("X-Consul-LastContact", millis));
 
-        AgentStatus status = ask(agent -> agent.status(true));
+        AgentStatus status = ask(ConsulClient::statusWithContact);
 
         assertTrue(status.hasLeader());
         assertEquals(Optional.ofNullable(contact), status.contact());
@@ -343,6 +344,54 @@ final class ConsulClientTest {
         assertEquals("/proxy/v1/status/leader", leader.getTarget());
         assertEquals("/proxy/v1/health/service/consul-launcher-none?stale", health.getTarget());
         assertNull(health.getHeaders().get("X-Consul-Token"));
+    }
+
+    /// A gossip pool whose last members are servers, with the tags that Consul sets.
+    private static String pool(int clients, int servers) {
+        List<String> members = new ArrayList<>();
+        for (int i = 0; i < clients + servers; i++) {
+            members.add("""
+                    {"Name":"i-%017d","Addr":"10.0.%d.%d","Port":8301,"Tags":{"acls":"1","ap":"default",
+                    "build":"1.21.0:4e96098f","dc":"dc1","id":"%036d","role":"%s","segment":"","vsn":"2","vsn_max":"3",
+                    "vsn_min":"2"},"Status":1,"ProtocolMin":1,"ProtocolMax":5,"ProtocolCur":2,"DelegateMin":2,
+                    "DelegateMax":5,"DelegateCur":4}""".formatted(i, i / 256, i % 256, i, i < clients ? "node" : "consul"));
+        }
+        return members.toString();
+    }
+
+    @Test
+    void readsAListThatIsLargerThanADocumentMayBe() {
+        assertEquals(15_003, got(pool(15_000, 3), ConsulClient::members).size());
+    }
+
+    @Test
+    void keepsOnlyTheServersOfThePool() {
+        List<Member> servers = got(pool(5000, 3), ConsulClient::servers);
+
+        assertEquals(3, servers.size());
+        assertTrue(servers.stream().allMatch(Member::isServer));
+    }
+
+    @Test
+    void tellsAPoolWithoutServersFromADenial() {
+        assertEquals(List.of(), got(pool(1, 0), ConsulClient::servers));
+
+        server.answers(200, "[]");
+        assertInstanceOf(ApiAnswer.Denied.class, ask(ConsulClient::servers));
+    }
+
+    @Test
+    void takesAListThatIsCutOffForNoAnswer() {
+        server.answers(new MockResponse.Builder().body(pool(100, 3)).onResponseBody(new SocketEffect.CloseSocket()));
+
+        assertInstanceOf(ApiAnswer.Unreachable.class, ask(ConsulClient::members));
+    }
+
+    @Test
+    void takesAHostThatNoUrlCanHoldForUnreachable() throws TlsException {
+        ConsulClient agent = new ConsulClient(new Address.Tcp(true, "a..b", 1), settings(Map.of()), PATIENCE);
+
+        assertInstanceOf(ApiAnswer.Unreachable.class, agent.leader());
     }
 
     @Test

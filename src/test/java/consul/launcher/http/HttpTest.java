@@ -26,7 +26,9 @@ import okhttp3.Request;
 import okio.ByteString;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class HttpTest {
@@ -160,6 +162,75 @@ final class HttpTest {
         HttpResponse response = http.send(request("http://agent:" + server.getPort(), Map.of()), LONG, 100);
 
         assertEquals("second", response.body());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, 503, 0", "POST, 503, 0", "GET, 503, 0", "GET, 503, 99999999999", "PUT, 408, 0", "PUT, 307, 0"})
+    void sendsARequestOnceWhateverTheResponseAsksFor(String method, int status, String retryAfter) throws IOException {
+        server.enqueue(new MockResponse.Builder()
+                .code(status)
+                .addHeader("Retry-After", retryAfter)
+                .addHeader("Location", "/again")
+                .build());
+        answer("again");
+
+        HttpResponse response = client.send(Http.request(method, server.url("/").toString(), Map.of(), ""), LONG, 100);
+
+        assertEquals(status, response.status());
+        assertEquals(1, server.getRequestCount());
+    }
+
+    @Test
+    void asksForAnUncompressedResponseOnAConnectionOfItsOwn() throws Exception {
+        answer("");
+
+        get();
+
+        var headers = server.takeRequest().getHeaders();
+        assertEquals("close", headers.get("Connection"));
+        assertEquals("identity", headers.get("Accept-Encoding"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 0, 1})
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void givesUpWhenNoTimeIsLeft(long nanos) {
+        server.enqueue(new MockResponse.Builder()
+                .onResponseStart(SocketEffect.Stall.INSTANCE)
+                .build());
+
+        assertEquals(0, failure(Duration.ofNanos(nanos)).status());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                                  | the connection was closed without an answer
+            secret                                              | the connection was closed without an answer
+            secret~                                             | not HTTP
+            HTTP/1.1 -12 secret~~                               | not HTTP
+            HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1secret~ | the body is incomplete or malformed
+            HTTP/1.1 200 OK~Content-Length: 50~~secret          | the body is incomplete or malformed
+            """)
+    void describesABrokenResponseWithoutQuotingIt(String response, String message) throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            Thread.ofVirtual().start(() -> {
+                try (Socket connection = listener.accept()) {
+                    connection
+                            .getOutputStream()
+                            .write(response.replace("~", "\r\n").getBytes(UTF_8));
+                    connection.shutdownOutput();
+                    connection.getInputStream().transferTo(OutputStream.nullOutputStream());
+                } catch (IOException e) {
+                    // The client has closed the connection.
+                }
+            });
+            Request request = request("http://127.0.0.1:" + listener.getLocalPort() + "/", Map.of());
+
+            HttpException broken = assertThrows(HttpException.class, () -> client.send(request, LONG, 100));
+
+            assertEquals(Kind.BROKEN, broken.kind());
+            assertEquals(message, broken.getMessage());
+        }
     }
 
     private static Request request(String url, Map<String, String> headers) {

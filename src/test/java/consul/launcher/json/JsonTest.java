@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -143,6 +144,17 @@ final class JsonTest {
 
         assertThrows(JsonException.class, () -> Json.parse(text));
         assertThrows(JsonException.class, () -> Json.list(text, JsonNode::asText));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 300000, an element has more than 256000 characters", "200, 200000, more than 32000000 characters"})
+    void limitsTheSizeOfAListAndOfEachElement(int elements, int length, String message) {
+        String text =
+                Collections.nCopies(elements, "\"" + "x".repeat(length) + "\"").toString();
+
+        JsonException refusal = assertThrows(JsonException.class, () -> Json.list(text, JsonNode::size));
+
+        assertEquals(message, refusal.getMessage());
     }
 
     @Test

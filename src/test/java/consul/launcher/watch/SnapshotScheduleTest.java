@@ -106,7 +106,7 @@ final class SnapshotScheduleTest {
 
     private boolean poll(SnapshotSchedule schedule, String leader) {
         agent.leader = leader;
-        return schedule.poll(client.status(false));
+        return schedule.poll(client.status());
     }
 
     /// The leader's next poll after the round has ended.

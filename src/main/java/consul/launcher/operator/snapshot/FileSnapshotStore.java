@@ -30,23 +30,19 @@ import okio.HashingSource;
 import okio.Okio;
 import okio.Source;
 
-/// Snapshots in a directory that the servers share, such as one of EFS. It must exist: made here, it could be in a
-/// container's own file system, which ends with the container.
+/// Snapshots in a directory that the servers share, such as one of EFS. The directory is never created,
+/// because without its mount it would be in the container's own file system, and be lost with the container.
 record FileSnapshotStore(Path directory) implements SnapshotStore {
 
-    /// The end of names of files that are being written.
+    /// The suffix of a file that is still being written.
     private static final String PART = ".consul-launcher-part";
 
-    /// What is left of a writer that was killed is older.
+    /// A partial file that is older than this was left by a killed writer.
     private static final Duration LONGEST_WRITE = Duration.ofDays(1);
-
-    private interface Operation<T> {
-        T run() throws IOException;
-    }
 
     @Override
     public List<StoredSnapshot> list() throws SnapshotException {
-        return doing("list", directory, () -> {
+        try {
             List<StoredSnapshot> found = new ArrayList<>();
             for (Path file : files()) {
                 Optional<SnapshotName> name =
@@ -57,57 +53,69 @@ record FileSnapshotStore(Path directory) implements SnapshotStore {
             }
             found.sort(Comparator.comparing(StoredSnapshot::name).reversed());
             return found;
-        });
+        } catch (IOException e) {
+            throw failure("list", directory, e);
+        }
     }
 
     @Override
     public StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException {
         Path file = directory.resolve(name.toString());
-        return doing("write", file, () -> {
-            removeParts();
+        try {
+            removeAbandonedParts();
             try (Source in = Okio.source(archive)) {
                 write(file, in, name.digest());
             }
             return new StoredSnapshot(name, Files.size(file));
-        });
+        } catch (IOException e) {
+            throw failure("write", file, e);
+        }
     }
 
     @Override
     public void copy(SnapshotName name, Path to) throws SnapshotException {
         Path file = directory.resolve(name.toString());
-        doing("copy to " + to + " from", file, () -> {
-            try (OutputStream out = Files.newOutputStream(to)) {
-                return Files.copy(file, out);
-            }
-        });
+        try (OutputStream out = Files.newOutputStream(to)) {
+            Files.copy(file, out);
+        } catch (IOException e) {
+            throw failure("copy to " + to + " from", file, e);
+        }
     }
 
     @Override
     public void delete(StoredSnapshot snapshot) throws SnapshotException {
         Path file = directory.resolve(snapshot.name().toString());
-        doing("delete", file, () -> Files.deleteIfExists(file));
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw failure("delete", file, e);
+        }
     }
 
     @Override
     public Optional<String> readText(String name) throws SnapshotException {
         Path file = directory.resolve(name);
-        return doing("read", file, () -> {
-            try {
-                return Optional.of(Files.readString(file));
-            } catch (NoSuchFileException e) {
-                files();
-                return Optional.empty();
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (NoSuchFileException e) {
+            // Without the directory it is unknown whether the store has the file.
+            if (!Files.isDirectory(directory)) {
+                throw failure("read", file, e);
             }
-        });
+            return Optional.empty();
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
     }
 
     @Override
     public void writeText(String name, String text) throws SnapshotException {
         Path file = directory.resolve(name);
-        doing("write", file, () -> {
+        try {
             write(file, new Buffer().writeUtf8(text), "");
-            return file;
-        });
+        } catch (IOException e) {
+            throw failure("write", file, e);
+        }
     }
 
     /// Throws if the directory doesn't exist.
@@ -117,7 +125,9 @@ record FileSnapshotStore(Path directory) implements SnapshotStore {
         }
     }
 
-    /// @param sha256 what is expected to be written; empty if anything is
+    /// Writes a file atomically and durably.
+    ///
+    /// @param sha256 the beginning of the checksum that the content must have; empty for any content
     private void write(Path file, Source from, String sha256) throws IOException {
         Path part = directory.resolve(
                 "." + file.getFileName() + "-" + ProcessHandle.current().pid() + PART);
@@ -143,7 +153,7 @@ record FileSnapshotStore(Path directory) implements SnapshotStore {
         }
     }
 
-    private void removeParts() throws IOException {
+    private void removeAbandonedParts() throws IOException {
         Instant old = Instant.now().minus(LONGEST_WRITE);
         for (Path file : files()) {
             if (file.toString().endsWith(PART)
@@ -153,18 +163,19 @@ record FileSnapshotStore(Path directory) implements SnapshotStore {
         }
     }
 
-    private <T> T doing(String what, Path file, Operation<T> operation) throws SnapshotException {
-        try {
-            return operation.run();
-        } catch (IOException e) {
-            throw new SnapshotException("can't " + what + " " + file + " (" + FileErrors.describe(e) + "): "
-                    + ResourceLimits.describe(e)
-                            .orElse(
-                                    Files.isDirectory(directory)
-                                            ? "make " + directory + " usable for the user that the launcher runs as"
-                                            : Files.exists(directory)
-                                                    ? "set CONSUL_SNAPSHOT_URL to a directory"
-                                                    : "create " + directory + ", or mount it into the container"));
+    private SnapshotException failure(String action, Path file, IOException error) {
+        String remedy = ResourceLimits.describe(error).orElseGet(this::remedy);
+        return new SnapshotException(
+                "can't " + action + " " + file + " (" + FileErrors.describe(error) + "): " + remedy);
+    }
+
+    private String remedy() {
+        if (Files.isDirectory(directory)) {
+            return "make " + directory + " usable for the user that the launcher runs as";
         }
+        if (Files.exists(directory)) {
+            return "set CONSUL_SNAPSHOT_URL to a directory";
+        }
+        return "create " + directory + ", or mount it into the container";
     }
 }

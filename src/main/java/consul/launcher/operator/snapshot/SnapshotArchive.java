@@ -11,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import okio.Buffer;
@@ -28,8 +29,7 @@ import okio.Source;
 /// @param id raft's, `2-123456-1766000000000` for example
 /// @param version of raft's snapshot format
 /// @param size of the state, in bytes
-/// @param entries how many there are of each kind, by Consul's names; empty if a later Consul writes them in another
-/// way
+/// @param entries how many there are of each kind, by Consul's names; empty if their format is unknown
 /// @param sha256 of the archive
 public record SnapshotArchive(
         String id, long index, long term, long version, long size, Map<String, Long> entries, String sha256) {
@@ -44,37 +44,18 @@ public record SnapshotArchive(
     public static SnapshotArchive read(Path file) throws SnapshotException {
         try (HashingSource archive = HashingSource.sha256(Okio.source(file));
                 BufferedSource tar = Okio.buffer(new GzipSource(archive))) {
-            Map<String, String> sums = new HashMap<>();
-            Map<String, String> texts = new HashMap<>();
-            Map<String, Long> entries = Map.of();
-            ByteString header = tar.readByteString(BLOCK);
-            // Empty blocks are the end.
-            while (header.getByte(0) != 0) {
-                String name = text(header, 0, 100);
-                long size = Long.parseLong(text(header, 124, 12), 8);
-                HashingSource hashed = HashingSource.sha256(new Section(tar, size));
-                BufferedSource content = Okio.buffer(hashed);
-                if (name.equals(STATE)) {
-                    entries = StateReader.count(content.inputStream());
-                } else {
-                    texts.put(name, new String(content.inputStream().readNBytes(LARGEST_TEXT), StandardCharsets.UTF_8));
-                }
-                content.readAll(Okio.blackhole());
-                sums.put(name, hashed.hash().hex());
-                tar.skip(-size & (BLOCK - 1));
-                header = tar.readByteString(BLOCK);
-            }
-            // Everything up to the end counts for the archive's own checksum.
+            Contents contents = readFiles(tar);
+            // The archive's own checksum covers the padding at its end too.
             tar.readAll(Okio.blackhole());
-            verify(file, sums, texts.getOrDefault(SUMS, ""));
-            JsonNode meta = Json.parse(texts.getOrDefault(META, ""));
+            verify(file, contents);
+            JsonNode meta = Json.parse(contents.text(META));
             return new SnapshotArchive(
                     Json.text(meta, "ID"),
                     Json.number(meta, "Index"),
                     Json.number(meta, "Term"),
                     Json.number(meta, "Version"),
                     Json.number(meta, "Size"),
-                    entries,
+                    contents.entries(),
                     archive.hash().hex());
         } catch (FileSystemException e) {
             throw new SnapshotException("can't read " + file + " (" + FileErrors.describe(e) + ")");
@@ -85,29 +66,65 @@ public record SnapshotArchive(
         }
     }
 
-    private static SnapshotException damaged(Path file, String why) {
-        return SnapshotException.damaged(file + " is no whole snapshot of Consul (" + why + ")");
+    /// What was read from the tar file.
+    ///
+    /// @param checksums of each file, by its name
+    /// @param texts of each file but the state
+    private record Contents(Map<String, String> checksums, Map<String, String> texts, Map<String, Long> entries) {
+        String text(String name) {
+            return texts.getOrDefault(name, "");
+        }
     }
 
-    /// Both other files must be in the list, and nothing else.
-    private static void verify(Path file, Map<String, String> sums, String list) throws SnapshotException {
-        Set<String> listed = new HashSet<>(list.lines().toList());
+    private static Contents readFiles(BufferedSource tar) throws IOException {
+        Map<String, String> checksums = new HashMap<>();
+        Map<String, String> texts = new HashMap<>();
+        Map<String, Long> entries = Map.of();
+        ByteString header = tar.readByteString(BLOCK);
+        // An empty block ends a tar file.
+        while (header.getByte(0) != 0) {
+            // A header has the name in its first 100 bytes, and the size as 12 octal digits at offset 124.
+            String name = field(header, 0, 100);
+            long size = Long.parseLong(field(header, 124, 12), 8);
+            HashingSource hashed = HashingSource.sha256(new Section(tar, size));
+            BufferedSource content = Okio.buffer(hashed);
+            if (name.equals(STATE)) {
+                entries = StateReader.count(content.inputStream());
+            } else {
+                texts.put(name, new String(content.inputStream().readNBytes(LARGEST_TEXT), StandardCharsets.UTF_8));
+            }
+            content.readAll(Okio.blackhole());
+            checksums.put(name, hashed.hash().hex());
+            int padding = Math.floorMod(-size, BLOCK);
+            tar.skip(padding);
+            header = tar.readByteString(BLOCK);
+        }
+        return new Contents(checksums, texts, entries);
+    }
+
+    private static SnapshotException damaged(Path file, String why) {
+        return SnapshotException.damaged(file + " is not a complete Consul snapshot (" + why + ")");
+    }
+
+    /// `SHA256SUMS` must list the checksums of the two other files, and nothing else.
+    private static void verify(Path file, Contents contents) throws SnapshotException {
+        Set<String> listed = new HashSet<>(contents.text(SUMS).lines().toList());
         Set<String> expected = new HashSet<>();
-        for (String name : new String[] {META, STATE}) {
-            expected.add(sums.getOrDefault(name, "no") + "  " + name);
+        for (String name : List.of(META, STATE)) {
+            expected.add(contents.checksums().getOrDefault(name, "missing") + "  " + name);
         }
         if (!listed.equals(expected)) {
-            throw damaged(file, "its files aren't those of its list " + SUMS);
+            throw damaged(file, "its files don't match the checksums in " + SUMS);
         }
     }
 
-    private static String text(ByteString header, int from, int length) {
+    private static String field(ByteString header, int from, int length) {
         String field = header.substring(from, from + length).string(StandardCharsets.ISO_8859_1);
         int end = field.indexOf('\0');
         return (end < 0 ? field : field.substring(0, end)).strip();
     }
 
-    /// The next bytes of a source as one of their own.
+    /// A source that ends after the next `size` bytes of another.
     private static final class Section extends ForwardingSource {
 
         private long left;

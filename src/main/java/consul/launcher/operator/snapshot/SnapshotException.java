@@ -2,7 +2,7 @@ package consul.launcher.operator.snapshot;
 
 import java.io.IOException;
 
-/// A snapshot or a store of snapshots that can't be used. The message is one line for people, with the way out.
+/// A snapshot or a store of snapshots that can't be used. The message is one line for people, with the remedy.
 public final class SnapshotException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -24,12 +24,13 @@ public final class SnapshotException extends IOException {
         return new SnapshotException(message, true);
     }
 
+    /// Overridden to declare that the message is never null.
     @Override
     public String getMessage() {
         return line;
     }
 
-    /// Whether it is the snapshot itself that is bad. Then an older one may be good.
+    /// Whether the snapshot is damaged while the store works, so that an older snapshot is worth trying.
     public boolean isDamaged() {
         return damaged;
     }

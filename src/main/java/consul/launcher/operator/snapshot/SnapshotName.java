@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The name of a snapshot in a store: `20261217T190045Z_dc1_123456_1.21.0_0123456789abcdef.snap`. It sorts by time, and
-/// has the checksum, which so can't be separated from the snapshot.
+/// includes the checksum, so that the checksum can't get lost.
 ///
 /// @param time when it was taken, in whole seconds
 /// @param index the raft index that it goes up to
@@ -30,7 +30,7 @@ public record SnapshotName(Instant time, String datacenter, long index, String v
                 Instant.ofEpochSecond(time.getEpochSecond()),
                 datacenter,
                 archive.index(),
-                // `1.21.0+ent`: a plus is a blank to some tools.
+                // Some tools take the plus in `1.21.0+ent` for a space.
                 version.replaceAll("[^0-9A-Za-z.-]", "-"),
                 archive.sha256().substring(0, 16));
     }

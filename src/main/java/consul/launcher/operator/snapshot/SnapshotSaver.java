@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Takes a snapshot from Consul, verifies it and puts it into a store; deletes expired ones.
@@ -26,9 +25,8 @@ public record SnapshotSaver(
     public StoredSnapshot save() throws SnapshotException {
         Path file = temporaryFile(temporary);
         try {
-            value(
-                    consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes)),
-                    "for a snapshot into " + file);
+            ApiAnswer<Path> taken = consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes));
+            value(taken, "for a snapshot into " + file);
             AgentSelf self = value(consul.self(), "who it is");
             progress.at("verifying it", 0);
             SnapshotArchive archive = SnapshotArchive.read(file);
@@ -40,19 +38,22 @@ public record SnapshotSaver(
         }
     }
 
-    /// Deletes the oldest snapshots of a datacenter, so that as many are left as are to be kept, and returns them.
+    /// Deletes all but the newest `retain` snapshots of a datacenter, and returns the deleted ones, the oldest first.
+    ///
     /// @param all those in the store, the newest first
     public List<StoredSnapshot> expire(List<StoredSnapshot> all, String datacenter) throws SnapshotException {
-        List<StoredSnapshot> expired = all.stream()
-                .filter(each -> retain > 0 && each.name().datacenter().equals(datacenter))
-                .skip(retain)
-                .toList();
-        List<StoredSnapshot> deleted = new ArrayList<>();
-        for (StoredSnapshot each : expired.reversed()) {
-            store.delete(each);
-            deleted.add(each);
+        if (retain == 0) {
+            return List.of();
         }
-        return deleted;
+        List<StoredSnapshot> expired = all.stream()
+                .filter(each -> each.name().datacenter().equals(datacenter))
+                .skip(retain)
+                .toList()
+                .reversed();
+        for (StoredSnapshot each : expired) {
+            store.delete(each);
+        }
+        return expired;
     }
 
     /// Makes a file that only this user can read, and that doesn't outlive the JVM.
@@ -75,21 +76,22 @@ public record SnapshotSaver(
         }
     }
 
-    /// What Consul answered.
+    /// The value of Consul's answer. Any other outcome is thrown, with its remedy.
     ///
-    /// @param what it was asked
+    /// @param what completes "Consul can't be asked …"
     public static <T> T value(ApiAnswer<T> answer, String what) throws SnapshotException {
         if (answer instanceof ApiAnswer.Ok<T>(T value)) {
             return value;
         }
-        throw new SnapshotException(
-                answer instanceof ApiAnswer.Denied
-                        ? "Consul denies what was asked, " + what
-                                + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
-                                + " management token, which has acl = \"write\""
-                        : "Consul can't be asked " + what + ": " + answer.describe()
-                                + (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()
-                                        ? ": start the agent, or set CONSUL_HTTP_ADDR to where it listens"
-                                        : ""));
+        if (answer instanceof ApiAnswer.Denied) {
+            throw new SnapshotException("Consul denied permission when asked " + what
+                    + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
+                    + " management token, which has acl = \"write\"");
+        }
+        String message = "Consul can't be asked " + what + ": " + answer.describe();
+        if (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()) {
+            message += ": start the agent, or set CONSUL_HTTP_ADDR to where it listens";
+        }
+        throw new SnapshotException(message);
     }
 }

@@ -66,7 +66,7 @@ final class SnapshotArchiveTest {
 
         assertTrue(failure().isDamaged());
         assertEquals(
-                file() + " is no whole snapshot of Consul (its files aren't those of its list SHA256SUMS)",
+                file() + " is not a complete Consul snapshot (its files don't match the checksums in SHA256SUMS)",
                 failure().getMessage());
     }
 

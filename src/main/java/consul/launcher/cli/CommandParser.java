@@ -1,0 +1,109 @@
+package consul.launcher.cli;
+
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.RunLast;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// Runs one of the launcher's own commands by picocli. Each command gets a parser of its own, so that it loads no
+/// classes of the others.
+final class CommandParser {
+
+    private CommandParser() {}
+
+    /// Runs the command, or prints its help, and returns the exit code.
+    ///
+    /// @param command an object with picocli's annotations
+    /// @param words what follows the command's name
+    static int run(LauncherContext context, Object command, List<String> words) {
+        CommandLine parser = of(command);
+        parser.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
+        List<String> ordered =
+                withSubcommandFirst(words, parser.getSubcommands().keySet());
+        try {
+            return new RunLast().execute(parser.parseArgs(ordered.toArray(String[]::new)));
+        } catch (ParameterException e) {
+            String synopsis = parser.getCommandSpec().usageMessage().customSynopsis()[0];
+            throw new LaunchException(LaunchException.USAGE, describe(e) + "; usage: " + synopsis);
+        } catch (ExecutionException e) {
+            // picocli wraps whatever the command throws.
+            switch (e.getCause()) {
+                case RuntimeException cause -> throw cause;
+                case Error cause -> throw cause;
+                case IOException cause ->
+                    throw new LaunchException(LaunchException.FAILED, String.valueOf(cause.getMessage()));
+                case null, default -> throw e;
+            }
+        }
+    }
+
+    /// A parser with the settings that all commands share.
+    static CommandLine of(Object command) {
+        CommandLine parser = new CommandLine(command);
+        addHelp(parser.getCommandSpec());
+        for (CommandLine subcommand : parser.getSubcommands().values()) {
+            addHelp(subcommand.getCommandSpec());
+        }
+        parser.setExpandAtFiles(false);
+        // As in Consul, -json is one option, not four letters.
+        parser.setPosixClusteredShortOptionsAllowed(false);
+        parser.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+        parser.setUsageHelpWidth(110);
+        parser.setUsageHelpLongOptionsMaxWidth(32);
+        return parser;
+    }
+
+    private static void addHelp(CommandSpec command) {
+        command.usageMessage().synopsisHeading("usage: ");
+        command.addOption(OptionSpec.builder("-h", "-help", "--help")
+                .usageHelp(true)
+                .description("Print this help.")
+                .build());
+    }
+
+    /// Turns `--json list` into `list --json`. picocli expects a subcommand's options behind its name.
+    private static List<String> withSubcommandFirst(List<String> words, Set<String> subcommands) {
+        List<String> ordered = new ArrayList<>(words);
+        String name =
+                words.stream().filter(word -> !word.startsWith("-")).findFirst().orElse("");
+        if (subcommands.contains(name)) {
+            ordered.remove(name);
+            ordered.addFirst(name);
+        }
+        return ordered;
+    }
+
+    private static String describe(ParameterException error) {
+        if (!(error instanceof UnmatchedArgumentException unmatched)
+                || unmatched.getUnmatched().isEmpty()) {
+            return String.valueOf(error.getMessage());
+        }
+        // picocli's own message quotes all unknown words with their values, as in -token=SECRET.
+        String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
+        return "unknown argument '" + word + "'" + suggestion(error.getCommandLine(), word);
+    }
+
+    /// Names the command or option that is most like a misspelt word; empty if none is like it.
+    static String suggestion(CommandLine parser, String word) {
+        List<String> similar = new UnmatchedArgumentException(parser, List.of(word)).getSuggestions();
+        for (String name : similar) {
+            // picocli proposes any name that shares two adjacent letters with the word: version for members.
+            if (word.startsWith(name.substring(0, 1))) {
+                return " (did you mean '" + name + "'?)";
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,83 @@
+package consul.launcher.cli;
+
+import consul.launcher.launch.LauncherContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Unmatched;
+
+/// `help [COMMAND [SUBCOMMAND]]`. Words that name no command are ignored.
+@Command(
+        name = "help",
+        customSynopsis = "consul-launcher help [COMMAND [SUBCOMMAND]]",
+        description = "List the commands, or explain one.")
+final class HelpCommand implements Callable<Integer> {
+
+    @Command(
+            name = "consul-launcher",
+            customSynopsis = "consul-launcher COMMAND",
+            footer = {
+                "",
+                "To start an agent:    consul-launcher run agent -server",
+                "To explain a command: consul-launcher help COMMAND"
+            })
+    private static final class Overview {}
+
+    private final LauncherContext context;
+
+    @Unmatched
+    List<String> names = new ArrayList<>();
+
+    HelpCommand(LauncherContext context) {
+        this.context = context;
+    }
+
+    int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Override
+    public Integer call() {
+        CommandLine topic = allCommands();
+        for (String name : names) {
+            topic = topic.getSubcommands().getOrDefault(name, topic);
+        }
+        return context.print(topic.getUsageMessage(CommandLine.Help.Ansi.OFF));
+    }
+
+    /// Names the command that is most like a misspelt one; empty if none is like it.
+    String suggestion(String name) {
+        return CommandParser.suggestion(allCommands(), name);
+    }
+
+    private CommandLine allCommands() {
+        CommandLine all = CommandParser.of(new Overview());
+        all.addSubcommand(unparsed("run", "ARGS…", "Run Consul as docker-entrypoint.sh does, plus what EC2 knows."));
+        all.addSubcommand(unparsed(
+                "plan", "ARGS… [--json]", "Print what run would do, and where each flag comes from. Changes nothing."));
+        all.addSubcommand(CommandParser.of(new ReadyCommand(context)));
+        all.addSubcommand(CommandParser.of(new WaitCommand(context)));
+        all.addSubcommand(unparsed(
+                "doctor",
+                "[agent ARGS…]",
+                "Check everything that an agent needs, and say what to do. Exits with 0 or 1."));
+        all.addSubcommand(CommandParser.of(new RecoveryCommand(context)));
+        all.addSubcommand(CommandParser.of(new SnapshotCommand(context)));
+        all.addSubcommand(CommandParser.of(new VersionCommand(context)));
+        all.addSubcommand(CommandParser.of(new HelpCommand(context)));
+        return all;
+    }
+
+    /// The help of a command whose arguments are Consul's, which picocli never parses.
+    private static CommandSpec unparsed(String name, String arguments, String description) {
+        CommandSpec command = CommandSpec.create().name(name);
+        command.usageMessage()
+                .synopsisHeading("usage: ")
+                .customSynopsis("consul-launcher " + name + " " + arguments)
+                .description(description, "The arguments are those of docker-entrypoint.sh, such as: agent -server");
+        return command;
+    }
+}

@@ -1,0 +1,45 @@
+package consul.launcher.cli;
+
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.snapshot.SnapshotException;
+import consul.launcher.operator.snapshot.SnapshotRound;
+import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.SnapshotStore;
+import consul.launcher.operator.snapshot.StoredSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The work of `snapshot save`.
+record ManualSave(LauncherContext context, SnapshotAccess access) {
+
+    void run() throws SnapshotException {
+        SnapshotStore store = access.store();
+        // Listed first, so that the leader takes no snapshot for a store that can't be used.
+        List<StoredSnapshot> all = new ArrayList<>(store.list());
+        ConsulClient agent = access.agent();
+        SnapshotRound.own(agent, store, context.clock());
+
+        ProgressLine progress = new ProgressLine(context);
+        int retain = context.settings().snapshot().retain();
+        SnapshotSaver saver =
+                new SnapshotSaver(agent, store, retain, access.temporaryDirectory(), context.clock(), progress);
+        StoredSnapshot saved = saver.save();
+        progress.clear();
+        context.print("saved " + saved.name() + ", " + SnapshotText.bytes(saved.size()) + "\n");
+
+        all.addFirst(saved);
+        deleteExpired(saver, all, saved.name().datacenter());
+    }
+
+    /// A failure is only a warning: the new snapshot is stored, so the caller need not take another.
+    private void deleteExpired(SnapshotSaver saver, List<StoredSnapshot> all, String datacenter) {
+        try {
+            for (StoredSnapshot expired : saver.expire(all, datacenter)) {
+                context.print("deleted " + expired.name() + ", which is expired\n");
+            }
+        } catch (SnapshotException e) {
+            context.log().warn("expired snapshots are kept: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package consul.launcher.cli;
+
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.TlsException;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.snapshot.SnapshotArchive;
+import consul.launcher.operator.snapshot.SnapshotException;
+import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.SnapshotStore;
+import consul.launcher.operator.snapshot.StoredSnapshot;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// What the snapshot commands share: the store, the agent, and temporary files between the two.
+record SnapshotAccess(LauncherContext context, SnapshotStore store) {
+
+    static final String LATEST = "latest";
+
+    /// The timeout of requests to the agent that carry no snapshot.
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /// A temporary file for a snapshot. Closing deletes it.
+    record LocalCopy(Path file) implements AutoCloseable {
+        @Override
+        public void close() {
+            file.toFile().delete();
+        }
+    }
+
+    static SnapshotAccess open(LauncherContext context) throws SnapshotException {
+        LaunchException.throwIfAny(context.settings().problems(Settings.Part.SNAPSHOT));
+        return new SnapshotAccess(context, SnapshotStore.open(context.settings(), new ProgressLine(context)));
+    }
+
+    /// @param snapshots the newest first
+    /// @param name a snapshot's name, or [#LATEST]
+    static StoredSnapshot find(List<StoredSnapshot> snapshots, String name) {
+        if (name.equals(LATEST)) {
+            if (snapshots.isEmpty()) {
+                throw new LaunchException(
+                        LaunchException.FAILED, "there is no snapshot: take one with consul-launcher snapshot save");
+            }
+            return snapshots.getFirst();
+        }
+        for (StoredSnapshot snapshot : snapshots) {
+            if (snapshot.name().toString().equals(name)) {
+                return snapshot;
+            }
+        }
+        throw new LaunchException(
+                LaunchException.FAILED, "there is no snapshot " + name + ": consul-launcher snapshot list shows all");
+    }
+
+    ConsulClient agent() {
+        ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+        try {
+            return new ConsulClient(AgentLocator.onlyApi(settings, AgentLocator.running(context)), settings, TIMEOUT);
+        } catch (TlsException e) {
+            throw new LaunchException(LaunchException.CONFIGURATION, String.valueOf(e.getMessage()));
+        }
+    }
+
+    Path temporaryDirectory() {
+        return Path.of(context.settings().environment().get("TMPDIR").orElse("/tmp"));
+    }
+
+    LocalCopy newLocalCopy() throws SnapshotException {
+        return new LocalCopy(SnapshotSaver.temporaryFile(temporaryDirectory()));
+    }
+
+    /// Copies a snapshot from the store, and verifies it.
+    SnapshotArchive fetch(StoredSnapshot snapshot, LocalCopy copy) throws SnapshotException {
+        ProgressLine progress = new ProgressLine(context);
+        progress.at("fetching " + SnapshotText.bytes(snapshot.size()), 0);
+        SnapshotArchive archive = store.get(snapshot, copy.file());
+        progress.clear();
+        return archive;
+    }
+}

@@ -1,0 +1,45 @@
+package consul.launcher.cli;
+
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.launch.Product;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Unmatched;
+
+/// `version`. Further words are ignored.
+@Command(
+        name = "version",
+        customSynopsis = "consul-launcher version",
+        description = "Print the launcher's version and Consul's.")
+final class VersionCommand implements Callable<Integer> {
+
+    private final LauncherContext context;
+
+    @Unmatched
+    List<String> ignored = new ArrayList<>();
+
+    VersionCommand(LauncherContext context) {
+        this.context = context;
+    }
+
+    int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Override
+    public Integer call() {
+        return context.print("consul-launcher " + Product.version() + "\n" + consulVersion() + "\n");
+    }
+
+    private String consulVersion() {
+        try {
+            String output = context.runner().run(List.of("consul", "version")).output();
+            return output.lines().findFirst().orElse("");
+        } catch (IOException e) {
+            return "Consul: can't be run (" + e.getMessage() + ")";
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package consul.launcher.consul;
+
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.http.Http;
+import consul.launcher.http.UnixSocketFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.Dns;
+import okhttp3.HttpUrl;
+import okhttp3.Request;
+
+/// The HTTP client, URL and token by which one agent is reached.
+final class AgentEndpoint {
+
+    private final Http http;
+    private final String baseUrl;
+    private final Optional<String> token;
+
+    private AgentEndpoint(Http http, String baseUrl, ConsulApiSettings settings) {
+        this.http = http;
+        this.baseUrl = baseUrl;
+        this.token = settings.token();
+    }
+
+    static AgentEndpoint of(Address address, ConsulApiSettings settings) throws TlsException {
+        return switch (address) {
+            case Address.Unix(Path socket) -> unix(socket, settings);
+            case Address.Tcp tcp when tcp.https() -> https(tcp, settings);
+            case Address.Tcp tcp -> cleartext(tcp, settings);
+        };
+    }
+
+    private static AgentEndpoint unix(Path socket, ConsulApiSettings settings) {
+        Http http = new Http(Http.cleartext().socketFactory(new UnixSocketFactory(socket)));
+        return new AgentEndpoint(http, "http://localhost", settings);
+    }
+
+    /// The URL has the name in the agent's certificate, while the connection goes to the address.
+    private static AgentEndpoint https(Address.Tcp address, ConsulApiSettings settings) throws TlsException {
+        String name = settings.tls().serverName().orElse(address.host());
+        return new AgentEndpoint(Tls.client(settings.tls(), address.host()), urlWithHost(address, name), settings);
+    }
+
+    private static AgentEndpoint cleartext(Address.Tcp address, ConsulApiSettings settings) {
+        if (HttpUrl.parse(address.toString()) != null) {
+            return new AgentEndpoint(new Http(Http.cleartext()), address.toString(), settings);
+        }
+        // okhttp's URLs can't hold every host that the JDK can, such as an IPv6 address with a zone.
+        Http http = new Http(Http.cleartext().dns(_ -> Dns.SYSTEM.lookup(address.host())));
+        return new AgentEndpoint(http, urlWithHost(address, "localhost"), settings);
+    }
+
+    private static String urlWithHost(Address.Tcp address, String host) {
+        return new Address.Tcp(address.https(), host, address.port(), address.path()).toString();
+    }
+
+    Http http() {
+        return http;
+    }
+
+    /// @throws IOException if HTTP can't carry the address or the token
+    Request toHttp(ApiRequest request) throws IOException {
+        Map<String, String> headers = Map.of();
+        if (request.needsToken() && token.isPresent()) {
+            headers = Map.of("X-Consul-Token", token.get());
+        }
+        try {
+            return Http.request(request.method(), baseUrl + request.path(), headers, request.body());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

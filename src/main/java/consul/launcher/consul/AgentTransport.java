@@ -1,0 +1,174 @@
+package consul.launcher.consul;
+
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.config.Problem;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.consul.ApiAnswer.Denied;
+import consul.launcher.consul.ApiAnswer.Ok;
+import consul.launcher.consul.ApiAnswer.Refused;
+import consul.launcher.consul.ApiAnswer.Unreachable;
+import consul.launcher.http.Http;
+import consul.launcher.http.HttpException;
+import consul.launcher.http.HttpResponse;
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
+import consul.launcher.json.JsonList;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import okhttp3.Headers;
+import okhttp3.Response;
+
+/// Sends requests to one agent, and turns each response or failure into an [ApiAnswer]. Safe for several threads.
+final class AgentTransport {
+
+    private static final int MAX_DOCUMENT_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_ERROR_CHARACTERS = 200;
+
+    /// Makes a value of a response, or of its body in some form.
+    interface Parser<S, T> {
+        T parse(S source) throws IOException, JsonException;
+    }
+
+    private final Address address;
+    private final ConsulApiSettings settings;
+    private final Duration timeout;
+    private final EndpointCache endpoints;
+
+    /// For callers that have checked the token's file themselves.
+    AgentTransport(Address address, ConsulApiSettings settings, Duration timeout) {
+        this(address, settings, timeout, _ -> {});
+    }
+
+    /// @param timeout for the connection, and again for the response, unless a request has its own
+    /// @param problems gets what is wrong with the token's file, once per change
+    AgentTransport(Address address, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
+        this.address = address;
+        this.settings = settings;
+        this.timeout = timeout;
+        this.endpoints = new EndpointCache(address, settings, problems);
+    }
+
+    Address address() {
+        return address;
+    }
+
+    /// A transport to the agent on another host, with the same port, token and certificates.
+    AgentTransport at(String host, Duration limit) {
+        Address other = switch (address) {
+            case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
+            case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
+        };
+        return new AgentTransport(other, settings, limit);
+    }
+
+    void checkCertificates() throws TlsException {
+        endpoints.current();
+    }
+
+    ApiAnswer<Headers> headers(ApiRequest request) {
+        return send(request, Response::headers);
+    }
+
+    ApiAnswer<String> text(ApiRequest request) {
+        return text(request, text -> text);
+    }
+
+    <T> ApiAnswer<T> text(ApiRequest request, Parser<String, T> parser) {
+        return send(request, response -> parser.parse(Http.text(response, MAX_DOCUMENT_BYTES)));
+    }
+
+    <T> ApiAnswer<T> json(ApiRequest request, Json.Mapper<T> mapper) {
+        return text(request, text -> mapper.map(Json.parse(text)));
+    }
+
+    /// Reads a list while it arrives, and keeps only what the mapper makes of each element.
+    <T> ApiAnswer<List<T>> list(ApiRequest request, Json.Mapper<T> mapper) {
+        return stream(request, body -> JsonList.map(body, mapper));
+    }
+
+    /// @param parser must limit how much it reads, as [JsonList] does
+    <T> ApiAnswer<T> stream(ApiRequest request, Parser<Reader, T> parser) {
+        return send(request, response -> parser.parse(response.body().charStream()));
+    }
+
+    /// Copies the response into a file. The timeout says how long the transfer may stall.
+    ApiAnswer<Path> download(ApiRequest request, Path file, LongConsumer progress) {
+        try {
+            AgentEndpoint endpoint = endpoints.current();
+            HttpResponse response =
+                    endpoint.http().download(endpoint.toHttp(request), file, timeoutOf(request), progress);
+            return transferred(request, response, file);
+        } catch (IOException e) {
+            return unreachable(e);
+        }
+    }
+
+    /// Sends a file as the request's body. The timeout says how long the transfer may stall.
+    ApiAnswer<Path> upload(ApiRequest request, Path file, LongConsumer progress) {
+        try {
+            AgentEndpoint endpoint = endpoints.current();
+            HttpResponse response =
+                    endpoint.http().upload(endpoint.toHttp(request), file, timeoutOf(request), progress);
+            return transferred(request, response, file);
+        } catch (IOException e) {
+            return unreachable(e);
+        }
+    }
+
+    private <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
+        try {
+            AgentEndpoint endpoint = endpoints.current();
+            Http http = endpoint.http();
+            return http.stream(
+                    endpoint.toHttp(request), timeoutOf(request), response -> answer(request, response, parser));
+        } catch (IOException e) {
+            return unreachable(e);
+        }
+    }
+
+    private Duration timeoutOf(ApiRequest request) {
+        return request.timeout().orElse(timeout);
+    }
+
+    private static <T> ApiAnswer<T> answer(ApiRequest request, Response response, Parser<Response, T> parser)
+            throws IOException {
+        if (!request.accepts(response.code())) {
+            return refusal(request, response.code(), Http.text(response, MAX_DOCUMENT_BYTES));
+        }
+        try {
+            return new Ok<>(parser.parse(response));
+        } catch (JsonException e) {
+            return new Refused<>(200, "not what Consul answers: " + e.getMessage());
+        }
+    }
+
+    private static ApiAnswer<Path> transferred(ApiRequest request, HttpResponse response, Path file) {
+        if (!request.accepts(response.status())) {
+            return refusal(request, response.status(), response.body());
+        }
+        return new Ok<>(file);
+    }
+
+    private static <T> ApiAnswer<T> refusal(ApiRequest request, int status, String body) {
+        if (status == 401 || status == 403) {
+            return new Denied<>(request.rule());
+        }
+        String text = body.strip();
+        if (text.length() > MAX_ERROR_CHARACTERS) {
+            text = text.substring(0, MAX_ERROR_CHARACTERS) + "…";
+        }
+        return new Refused<>(status, text);
+    }
+
+    private <T> ApiAnswer<T> unreachable(IOException error) {
+        String why = ResourceLimits.describe(error).orElse("no answer from " + address + ": " + error.getMessage());
+        boolean sent = error instanceof HttpException http && http.isSent();
+        return new Unreachable<>(why, sent);
+    }
+}
