@@ -10,7 +10,7 @@ public final class Booleans {
 
     /// In the launcher's own variables: `true` or `1`, `false` or `0`, in any case.
     static Optional<Boolean> ofLauncher(String text) {
-        return switch (Environment.word(text)) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "1" -> Optional.of(true);
             case "false", "0" -> Optional.of(false);
             default -> Optional.empty();

@@ -3,11 +3,8 @@ package consul.launcher.config;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Where the local agent's HTTP API is, and how to speak to it: the variables that every Consul tool honours
@@ -15,25 +12,16 @@ import java.util.stream.Stream;
 ///
 /// @param address empty if the agent's own configuration decides
 /// @param requiresTls plain HTTP is never used, whatever the address says
-/// @param token after [#withTokenOfFile] also that of the file
+/// @param token the variable's token; after [#withTokenOfFile], the file's
+/// @param tokenFile empty if the variable has a token, which beats the file
 public record ConsulApiSettings(
         Optional<Address> address, boolean requiresTls, Tls tls, Optional<String> token, Optional<Path> tokenFile) {
 
     /// Where the agent's API is, for every Consul tool.
-    public static final String ADDRESS = "CONSUL_HTTP_ADDR";
-
-    private static final String TOKEN = "CONSUL_HTTP_TOKEN";
-    private static final String TOKEN_FILE = "CONSUL_HTTP_TOKEN_FILE";
+    public static final String ADDRESS = Variables.CONSUL_HTTP_ADDR.name();
 
     /// Consul's port for plain HTTP.
     public static final int PORT = 8500;
-
-    private static final String UNIX = "unix://";
-
-    /// An IPv6 address has brackets, unless no port follows. There is no user and no query.
-    private static final Pattern TCP = Pattern.compile("(?:https?://)?"
-            + "(?<host>\\[[L:]*]|[L]*|[L]*+:[L]*+:[L:]*+)(?::(?<port>[0-9]{1,5}))?(?<path>/[!-~&&[^?#@]]*)?"
-                    .replace("L", "\\p{L}\\p{Nd}._%-"));
 
     /// An address of the API.
     public sealed interface Address {
@@ -71,67 +59,53 @@ public record ConsulApiSettings(
             Optional<String> serverName,
             boolean verifies) {}
 
-    /// Reads the variables; what is wrong goes to `problems`. The files that they name are read later, since a token
-    /// is often made by help of the agent that is to start.
-    public static ConsulApiSettings from(Environment environment, Consumer<Problem> problems) {
-        boolean https = environment
-                .readBoolean("CONSUL_HTTP_SSL", Booleans::ofGo, problems)
-                .orElse(false);
-        boolean hasToken = environment.get(TOKEN).isPresent();
+    /// Reads the variables, but not the files that they name: a token is often created by the agent that is to start.
+    public static ConsulApiSettings from(Environment environment) {
+        boolean requiresTls = environment.valueOrDefault(Variables.CONSUL_HTTP_SSL);
+        Optional<Address> address =
+                environment.value(Variables.CONSUL_HTTP_ADDR).flatMap(text -> parse(text, requiresTls));
         Tls tls = new Tls(
-                file(environment, "CONSUL_CACERT"),
-                file(environment, "CONSUL_CAPATH"),
-                file(environment, "CONSUL_CLIENT_CERT"),
-                file(environment, "CONSUL_CLIENT_KEY"),
-                environment.read(
-                        "CONSUL_TLS_SERVER_NAME",
-                        value -> Optional.of(value).filter(name -> name.matches("[A-Za-z0-9._-]+")),
-                        "give the name in the agent's certificate alone, such as server.dc1.consul",
-                        problems),
-                environment
-                        .readBoolean("CONSUL_HTTP_SSL_VERIFY", Booleans::ofGo, problems)
-                        .orElse(true));
-        return new ConsulApiSettings(
-                environment.read(
-                        ADDRESS,
-                        value -> parse(withoutUserAndQuery(value), https),
-                        "give host:port, http://host:port, https://host:port or unix:///path/of/socket",
-                        problems),
-                https,
-                tls,
-                SecretFiles.value(environment, TOKEN, problems),
-                hasToken ? Optional.empty() : file(environment, TOKEN_FILE));
-    }
-
-    /// An address without `user:password@` and `?query`. The agent's API needs neither, so they don't end a start.
-    static String withoutUserAndQuery(String address) {
-        if (address.startsWith(UNIX)) {
-            return address;
+                environment.value(Variables.CONSUL_CACERT),
+                environment.value(Variables.CONSUL_CAPATH),
+                environment.value(Variables.CONSUL_CLIENT_CERT),
+                environment.value(Variables.CONSUL_CLIENT_KEY),
+                environment.value(Variables.CONSUL_TLS_SERVER_NAME),
+                environment.valueOrDefault(Variables.CONSUL_HTTP_SSL_VERIFY));
+        Optional<Path> tokenFile = Optional.empty();
+        if (!environment.has(Variables.CONSUL_HTTP_TOKEN)) {
+            tokenFile = environment.value(Variables.CONSUL_HTTP_TOKEN.fileForm());
         }
-        String withoutUser = address.replaceFirst("^(https?://)?[^/?]*@", "$1");
-        // A further @ may end a password with a question mark in it. Such an address stays whole, and is refused.
-        return withoutUser.contains("@") ? address : withoutUser.replaceFirst("\\?.*", "");
+        return new ConsulApiSettings(
+                address, requiresTls, tls, environment.value(Variables.CONSUL_HTTP_TOKEN), tokenFile);
     }
 
-    private static Optional<Path> file(Environment environment, String name) {
-        return environment.get(name).map(Path::of);
+    /// The token: that of the variable, or what its file holds now.
+    public Reading<String> readToken() {
+        if (tokenFile.isEmpty()) {
+            return new Reading<>(token, List.of());
+        }
+        return SecretFiles.read(Variables.CONSUL_HTTP_TOKEN, tokenFile.get());
     }
 
-    /// The same with the token of its file as it is now; what is wrong with it goes to `problems`.
+    /// These settings with the value of [#readToken]. Its problems go to `problems`.
     public ConsulApiSettings withTokenOfFile(Consumer<Problem> problems) {
-        return tokenFile.isEmpty()
-                ? this
-                : new ConsulApiSettings(
-                        address, requiresTls, tls, SecretFiles.read(TOKEN_FILE, tokenFile.get(), problems), tokenFile);
+        Reading<String> reading = readToken();
+        reading.problems().forEach(problems);
+        return new ConsulApiSettings(address, requiresTls, tls, reading.value(), tokenFile);
     }
 
-    /// What is wrong with a token that is in its file already.
-    public void checkTokenFile(Consumer<Problem> problems) {
-        tokenFile
-                .filter(file -> Files.isRegularFile(file)
-                        && Files.isReadable(file)
-                        && file.toFile().length() > 0)
-                .ifPresent(file -> SecretFiles.read(TOKEN_FILE, file, problems));
+    /// What is wrong with the token in its file. A missing or empty file is no problem: the token may come later.
+    public List<Problem> tokenFileProblems() {
+        if (tokenFile.isEmpty() || !hasContent(tokenFile.get())) {
+            return List.of();
+        }
+        return readToken().problems();
+    }
+
+    private static boolean hasContent(Path file) {
+        return Files.isRegularFile(file)
+                && Files.isReadable(file)
+                && file.toFile().length() > 0;
     }
 
     /// The files and directories that the settings name.
@@ -145,28 +119,6 @@ public record ConsulApiSettings(
     ///
     /// @param requiresTls whether it is HTTPS even where the text says `http://`
     public static Optional<Address> parse(String text, boolean requiresTls) {
-        if (text.startsWith(UNIX)) {
-            String path = text.substring(UNIX.length());
-            return path.isEmpty() ? Optional.empty() : Optional.of(new Address.Unix(Path.of(path)));
-        }
-        Matcher parts = TCP.matcher(text);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        boolean https = requiresTls || text.startsWith("https://");
-        String host = group(parts, "host").replaceAll("[\\[\\]]", "");
-        String port = group(parts, "port");
-        int number = port.isEmpty() ? (https ? 443 : 80) : Integer.parseInt(port);
-        return number > 0 && number < 65536
-                ? Optional.of(new Address.Tcp(
-                        https,
-                        host.isEmpty() ? "127.0.0.1" : host,
-                        number,
-                        group(parts, "path").replaceFirst("/+$", "")))
-                : Optional.empty();
-    }
-
-    private static String group(Matcher matcher, String name) {
-        return Objects.requireNonNullElse(matcher.group(name), "");
+        return ApiAddressParser.parse(text, requiresTls);
     }
 }

@@ -7,13 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Lists a directory completely. Unwraps the unchecked exception that a stream of its entries throws where a disk
-/// fails between the first name and the last.
+/// Lists a directory. A disk error during the listing is thrown as an [IOException], not as an unchecked one.
 public final class DirectoryListing {
 
     private DirectoryListing() {}
 
-    /// In no order.
+    /// The entries, in no particular order.
     public static List<Path> of(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.toList();

@@ -1,7 +1,9 @@
 package consul.launcher.config;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Durations as Go prints and reads them, without a sign: `25s`, `1h30m`, `15.2µs`. Seconds need no unit.
@@ -20,29 +22,35 @@ public final class Durations {
         return pause.compareTo(longest) < 0 ? pause : longest;
     }
 
-    /// How long something may take: more than nothing and at most a day; empty if it isn't that.
+    /// Reads a timeout; empty unless it is above 0 and at most a day.
     public static Optional<Duration> timeout(String text) {
         return parse(text).filter(it -> it.isPositive() && it.compareTo(MAX_TIMEOUT) <= 0);
     }
 
-    /// Empty if it is no duration. One above 292 years counts as so many.
+    /// Empty if it is no duration. A duration above 292 years is cut to that.
     public static Optional<Duration> parse(String text) {
         String parts = text.matches("[0-9]+") ? text + "s" : text;
         if (!parts.matches("(" + PART + ")+")) {
             return Optional.empty();
         }
-        double nanos = PART.matcher(parts)
-                .results()
-                .mapToDouble(part -> Double.parseDouble(part.group(1))
-                        * switch (part.group(2)) {
-                            case "h" -> 3600e9;
-                            case "m" -> 60e9;
-                            case "s" -> 1e9;
-                            case "ms" -> 1e6;
-                            case "ns" -> 1;
-                            default -> 1e3;
-                        })
-                .sum();
+        double nanos = 0;
+        Matcher part = PART.matcher(parts);
+        while (part.find()) {
+            String unit = Objects.requireNonNull(part.group(2));
+            nanos += Double.parseDouble(part.group(1)) * nanosOf(unit);
+        }
         return Optional.of(Duration.ofNanos((long) nanos));
+    }
+
+    private static double nanosOf(String unit) {
+        return switch (unit) {
+            case "h" -> 3600e9;
+            case "m" -> 60e9;
+            case "s" -> 1e9;
+            case "ms" -> 1e6;
+            case "ns" -> 1;
+            // The three spellings of microseconds.
+            default -> 1e3;
+        };
     }
 }

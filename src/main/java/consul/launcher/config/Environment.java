@@ -1,14 +1,9 @@
 package consul.launcher.config;
 
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.util.Arrays;
+import consul.launcher.config.ValueType.Syntax;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The environment as a value.
@@ -21,13 +16,48 @@ public record Environment(Map<String, String> variables) {
         variables = Map.copyOf(variables);
     }
 
-    /// The variable's value without the white space and the quotes around it, which come from files of variables; an
-    /// empty one counts as unset, as it does in the official script.
+    /// Cleans the variable's text, and parses it by its declared type.
+    public <T> Reading<T> read(Variable<T> variable) {
+        String raw = variables.get(variable.name());
+        if (raw == null) {
+            return Reading.unset();
+        }
+        String text = Cleaning.ofVariable(raw, variable.type().syntax());
+        return variable.type().read(variable, text);
+    }
+
+    /// The value; empty if the variable is unset or wrong. [Settings#problems] says what is wrong.
+    public <T> Optional<T> value(Variable<T> variable) {
+        return read(variable).value();
+    }
+
+    /// The value, or the declared default if the variable is unset or wrong.
+    public <T> T valueOrDefault(Variable<T> variable) {
+        return value(variable).orElseGet(variable::defaultValue);
+    }
+
+    /// The value, with the variable as its origin.
+    public <T> Optional<Sourced<T>> sourced(Variable<T> variable) {
+        return value(variable).map(value -> new Sourced<>(value, variable.origin()));
+    }
+
+    /// Whether the variable is set, to a right or a wrong value.
+    public boolean has(Variable<?> variable) {
+        Reading<?> reading = read(variable);
+        return reading.value().isPresent() || !reading.problems().isEmpty();
+    }
+
+    /// Which of two variables for one setting applies: the preferred one if it is set, even to a wrong value.
+    <T> Variable<T> either(Variable<T> preferred, Variable<T> fallback) {
+        return has(preferred) ? preferred : fallback;
+    }
+
+    /// The cleaned text of a variable, not parsed; empty if it is unset or empty.
     public Optional<String> get(String name) {
-        return Optional.ofNullable(variables.get(name))
-                .map(String::strip)
-                .map(value -> VariableNames.isQuoted(name, value) ? value.substring(1, value.length() - 1) : value)
-                .filter(value -> !value.isEmpty());
+        Syntax syntax =
+                Variables.named(name).map(variable -> variable.type().syntax()).orElse(Syntax.SINGLE);
+        String text = Cleaning.ofVariable(variables.getOrDefault(name, ""), syntax);
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     /// Whether the variable exists at all, even if empty.
@@ -40,67 +70,15 @@ public record Environment(Map<String, String> variables) {
         return Stream.of(names).filter(name -> get(name).isPresent()).toList();
     }
 
-    /// Reads a variable's value; one that `parser` can't read goes to `problems`, without a password in a URL.
-    <T> Optional<T> read(String name, Function<String, Optional<T>> parser, String remedy, Consumer<Problem> problems) {
-        Optional<String> value = get(name);
-        Optional<T> parsed = value.flatMap(parser);
-        if (value.isPresent() && parsed.isEmpty()) {
-            problems.accept(new Problem(name + " is '" + UrlMasker.of(value.get()) + "'", remedy));
-        }
-        return parsed;
-    }
-
-    /// Reads the base of an HTTP API: a URL with a host and nothing behind its path. A slash at its end doesn't count.
-    Optional<URI> readUrl(String name, String example, Consumer<Problem> problems) {
-        return read(name, Environment::url, "set it to a URL such as " + example + ", or unset it", problems);
-    }
-
-    private static Optional<URI> url(String value) {
-        try {
-            URI url = new URI(value.replaceFirst("/+$", ""));
-            // The host is null also for a name that no host can have, such as one with an underscore.
-            boolean usable = ("http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme()))
-                    && url.getHost() != null
-                    && url.getHost().indexOf('%') < 0
-                    && url.getPort() != 0
-                    && url.getPort() < 65536
-                    && !url.getRawAuthority().endsWith(":")
-                    && url.getRawUserInfo() == null
-                    && url.getRawQuery() == null
-                    && url.getRawFragment() == null;
-            return usable ? Optional.of(url) : Optional.empty();
-        } catch (URISyntaxException e) {
+    /// The problem of a variable with bytes that are not UTF-8; empty if it has none.
+    public Optional<Problem> unreadable(String name) {
+        if (get(name).orElse("").indexOf(UNREADABLE) < 0) {
             return Optional.empty();
         }
-    }
-
-    /// Reads yes or no in one of the ways that [Booleans] has.
-    Optional<Boolean> readBoolean(String name, Function<String, Optional<Boolean>> parser, Consumer<Problem> problems) {
-        return read(name, parser, "set it to true or false", problems);
-    }
-
-    /// Reads one of the words that an enum's constants stand for.
-    <E extends Enum<E>> Optional<E> choice(String name, Class<E> type, String remedy, Consumer<Problem> problems) {
-        return read(
-                name,
-                value -> Arrays.stream(type.getEnumConstants())
-                        .filter(constant -> word(value).equals(word(constant.name())))
-                        .findFirst(),
-                remedy,
-                problems);
-    }
-
-    /// A value in lower case, as the launcher's own variables are compared.
-    static String word(String value) {
-        return value.toLowerCase(Locale.ROOT);
-    }
-
-    /// What is wrong with a variable whose bytes are not UTF-8, and so are lost.
-    public Optional<Problem> unreadable(String name) {
-        return get(name).filter(value -> value.indexOf(UNREADABLE) >= 0).map(_ -> notUtf8(name));
+        return Optional.of(notUtf8(name));
     }
 
     public static Problem notUtf8(String name) {
-        return new Problem(name + " has bytes that are not UTF-8", "write it in UTF-8");
+        return new Problem(name + " has bytes that are not UTF-8", "write it in UTF-8", Variables.named(name));
     }
 }

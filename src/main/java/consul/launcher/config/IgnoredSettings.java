@@ -6,7 +6,7 @@ import java.util.List;
 /// Warnings about settings that seem to apply to the launcher, but that it ignores.
 final class IgnoredSettings {
 
-    private static final String OWN_JVM_OPTIONS = "CONSUL_LAUNCHER_JVM_OPTIONS";
+    private static final String OWN_JVM_OPTIONS = Variables.CONSUL_LAUNCHER_JVM_OPTIONS.name();
     private static final List<String> JVM_OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private IgnoredSettings() {}
@@ -21,7 +21,7 @@ final class IgnoredSettings {
             }
         }
         String address = environment.get(ConsulApiSettings.ADDRESS).orElse("");
-        if (!address.equals(ConsulApiSettings.withoutUserAndQuery(address))) {
+        if (!address.equals(ApiAddressParser.withoutUserAndQuery(address))) {
             warnings.add(ConsulApiSettings.ADDRESS + " has a user, a password or a query, which is ignored: give the"
                     + " address alone, and a token in CONSUL_HTTP_TOKEN");
         }

@@ -2,10 +2,7 @@ package consul.launcher.config;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// How to read this instance's identity from EC2 and ECS: the launcher's own variable and those of every AWS SDK.
 ///
@@ -31,32 +28,24 @@ public record MetadataSettings(
         NONE
     }
 
-    public static final String MODE = "CONSUL_METADATA";
-    public static final String ENDPOINT = "AWS_EC2_METADATA_SERVICE_ENDPOINT";
-    public static final String ENDPOINT_MODE = "AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE";
-    public static final String DISABLED = "AWS_EC2_METADATA_DISABLED";
-    public static final String V1_DISABLED = "AWS_EC2_METADATA_V1_DISABLED";
-    public static final String TIMEOUT = "AWS_METADATA_SERVICE_TIMEOUT";
-    public static final String ATTEMPTS = "AWS_METADATA_SERVICE_NUM_ATTEMPTS";
-    public static final String ECS_ENDPOINT = "ECS_CONTAINER_METADATA_URI_V4";
+    /// EC2's own addresses of its metadata service.
+    /// <https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/instancedata-data-retrieval.html>
+    public enum EndpointMode {
+        IPV4("http://169.254.169.254"),
+        IPV6("http://[fd00:ec2::254]");
 
-    /// https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/instancedata-data-retrieval.html
-    private static final String IPV4_ENDPOINT = "http://169.254.169.254";
+        private final String url;
 
-    private static final Map<String, String> ENDPOINTS =
-            Map.of("ipv4", IPV4_ENDPOINT, "ipv6", "http://[fd00:ec2::254]");
+        EndpointMode(String url) {
+            this.url = url;
+        }
+    }
 
-    /// As the SDKs have it.
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(1);
+    public static final String ENDPOINT = Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT.name();
+    public static final String DISABLED = Variables.AWS_EC2_METADATA_DISABLED.name();
 
-    /// The SDKs try once (Python) or four times (Java). A container may be faster than the route to its metadata.
-    private static final int DEFAULT_ATTEMPTS = 3;
-
-    private static final int MAX_SECONDS = 60;
-    private static final int MAX_ATTEMPTS = 1000;
-
-    /// How long all requests of one start may take together: 10 seconds, or as long as two requests need that use up
-    /// what the variables allow, but never more than 2 minutes.
+    /// How long all requests of one start may take together: enough for two requests that use all their attempts,
+    /// but at least 10 seconds and at most 2 minutes.
     public Duration deadline() {
         return Duration.ofMillis(Math.clamp(2 * attemptTimeout.toMillis() * attempts, 10_000, 120_000));
     }
@@ -66,72 +55,34 @@ public record MetadataSettings(
         return new MetadataSettings(mode, ec2Endpoint, ec2Disabled, v1Disabled, attemptTimeout, 1, ecsEndpoint, region);
     }
 
-    /// Reads the variables; what is wrong goes to `problems`, with a usable value in its place.
-    public static MetadataSettings from(Environment environment, Consumer<Problem> problems) {
-        Mode mode = environment
-                .choice(MODE, Mode.class, "set it to auto (the default), ec2, ecs or none", problems)
-                .orElse(environment.get(MODE).isEmpty() ? Mode.AUTO : Mode.NONE);
-        // Problems of a service that isn't asked are ignored. With a wrong mode, any service may be meant.
-        Consumer<Problem> ignored = _ -> {};
-        Consumer<Problem> ofAny =
-                Environment.word(environment.get(MODE).orElse("")).equals("none") ? ignored : problems;
-        Consumer<Problem> ofEc2 = mode == Mode.ECS ? ignored : ofAny;
+    public static MetadataSettings from(Environment environment) {
         return new MetadataSettings(
-                mode,
-                // The endpoint wins over its mode, as in the SDKs.
-                url(environment, ENDPOINT, ofEc2)
-                        .map(url -> new Sourced<>(url, Origin.variable(ENDPOINT)))
-                        .orElseGet(() -> endpointOfMode(environment, ofEc2)),
-                environment.readBoolean(DISABLED, Booleans::ofAws, ofEc2).orElse(false),
-                environment.readBoolean(V1_DISABLED, Booleans::ofAws, ofEc2).orElse(false),
-                environment
-                        .read(
-                                TIMEOUT,
-                                MetadataSettings::seconds,
-                                "set it to seconds, above 0 and at most " + MAX_SECONDS + ", such as 1 or 0.5",
-                                ofAny)
-                        .orElse(DEFAULT_TIMEOUT),
-                environment
-                        .read(
-                                ATTEMPTS,
-                                MetadataSettings::attempts,
-                                "set it to a whole number from 1 to " + MAX_ATTEMPTS,
-                                ofAny)
-                        .orElse(DEFAULT_ATTEMPTS),
-                url(environment, ECS_ENDPOINT, mode == Mode.EC2 ? ignored : ofAny),
-                // What is wrong with it is told where it is needed: with a tag.
-                AwsRegion.from(environment, ignored));
+                readMode(environment),
+                readEc2Endpoint(environment),
+                environment.valueOrDefault(Variables.AWS_EC2_METADATA_DISABLED),
+                environment.valueOrDefault(Variables.AWS_EC2_METADATA_V1_DISABLED),
+                environment.valueOrDefault(Variables.AWS_METADATA_SERVICE_TIMEOUT),
+                environment.valueOrDefault(Variables.AWS_METADATA_SERVICE_NUM_ATTEMPTS),
+                environment.value(Variables.ECS_CONTAINER_METADATA_URI_V4).map(URI::toString),
+                AwsRegion.read(environment).value());
     }
 
-    private static Sourced<String> endpointOfMode(Environment environment, Consumer<Problem> problems) {
-        Optional<String> endpoint = environment.read(
-                ENDPOINT_MODE,
-                mode -> Optional.ofNullable(ENDPOINTS.get(mode.toLowerCase(Locale.ROOT))),
-                "set it to IPv4 (the default) or IPv6",
-                problems);
-        return new Sourced<>(
-                endpoint.orElse(IPV4_ENDPOINT),
-                environment.get(ENDPOINT_MODE).isEmpty()
-                        ? Origin.byDefault("EC2's own address")
-                        : Origin.variable(ENDPOINT_MODE));
+    /// With a wrong mode no service is asked.
+    private static Mode readMode(Environment environment) {
+        if (!environment.has(Variables.CONSUL_METADATA)) {
+            return Variables.CONSUL_METADATA.defaultValue();
+        }
+        return environment.value(Variables.CONSUL_METADATA).orElse(Mode.NONE);
     }
 
-    private static Optional<Duration> seconds(String value) {
-        return Optional.of(value)
-                .filter(text -> text.matches("[0-9]+[.]?[0-9]*|[.][0-9]+"))
-                .map(Double::valueOf)
-                .filter(seconds -> seconds > 0 && seconds <= MAX_SECONDS)
-                .map(seconds -> Duration.ofMillis(Math.max(1, Math.round(seconds * 1000))));
-    }
-
-    private static Optional<Integer> attempts(String value) {
-        return Optional.of(value)
-                .filter(text -> text.matches("[0-9]{1,4}"))
-                .map(Integer::valueOf)
-                .filter(attempts -> attempts >= 1 && attempts <= MAX_ATTEMPTS);
-    }
-
-    private static Optional<String> url(Environment environment, String name, Consumer<Problem> problems) {
-        return environment.readUrl(name, IPV4_ENDPOINT, problems).map(URI::toString);
+    /// The endpoint beats the endpoint mode, as in the SDKs.
+    private static Sourced<String> readEc2Endpoint(Environment environment) {
+        Optional<URI> given = environment.value(Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT);
+        if (given.isPresent()) {
+            return new Sourced<>(given.get().toString(), Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT.origin());
+        }
+        Variable<EndpointMode> mode = Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE;
+        Origin origin = environment.has(mode) ? mode.origin() : Origin.byDefault("EC2's own address");
+        return new Sourced<>(environment.valueOrDefault(mode).url, origin);
     }
 }

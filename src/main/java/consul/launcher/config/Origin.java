@@ -1,7 +1,6 @@
 package consul.launcher.config;
 
 import java.nio.file.Path;
-import java.util.Locale;
 
 /// Where a value came from, so that an operator knows where to change it.
 ///
@@ -41,7 +40,12 @@ public record Origin(Kind kind, String detail) {
 
     /// For people: `variable TAG_KEY`, `metadata EC2 instance-id`, `argument`, `default: …`.
     public String describe() {
-        String name = kind.name().toLowerCase(Locale.ROOT);
-        return kind == Kind.ARGUMENT ? name : name + (kind == Kind.DEFAULT ? ": " : " ") + detail;
+        return switch (kind) {
+            case ARGUMENT -> "argument";
+            case VARIABLE -> "variable " + detail;
+            case DATA -> "data " + detail;
+            case METADATA -> "metadata " + detail;
+            case DEFAULT -> "default: " + detail;
+        };
     }
 }

@@ -1,7 +1,15 @@
 package consul.launcher.config;
 
-/// One thing that stops the launch, and the way out. Printed as one line.
-public record Problem(String what, String remedy) {
+import java.util.Optional;
+
+/// One thing that is wrong, and what to do about it. Printed as one line.
+///
+/// @param variable the variable that has the wrong value, and so the part of the settings; empty for other problems
+public record Problem(String what, String remedy, Optional<Variable<?>> variable) {
+
+    public Problem(String what, String remedy) {
+        this(what, remedy, Optional.empty());
+    }
 
     public String line() {
         return what + ": " + remedy;

@@ -4,8 +4,8 @@ package consul.launcher.config;
 public enum RecoveryMode {
     /// Diagnose, log the plan and the command that applies it.
     ADVISE,
-    /// Apply the plan where nothing speaks against it.
+    /// Apply the plan if all its safety checks pass.
     AUTO,
-    /// Look at nothing.
+    /// Neither diagnose nor act.
     OFF
 }

@@ -3,7 +3,7 @@ package consul.launcher.config;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Recognises exceptions that come from a limit of the operating system. The JDK tells them by their texts only.
+/// Recognises exceptions that come from a limit of the operating system. Only their messages identify them.
 public final class ResourceLimits {
 
     private ResourceLimits() {}

@@ -4,81 +4,99 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads `CONSUL_RETRY_JOIN`: addresses, or `provider=…` strings in quotes, separated by white space, each with or
 /// without `-retry-join` in front. Consul accepts any text here, and then logs for ever that it can't resolve it.
 final class RetryJoinParser {
 
-    private static final String NAME = AgentSettings.RETRY_JOIN;
+    private static final Set<String> JOIN_FLAGS = Set.of("-retry-join", "--retry-join", "-join", "--join");
+    private static final String FLAG_REMEDY = "give addresses without flags, and other flags as arguments";
 
-    /// The ports of Consul's RPC and HTTP, which people know better than that of gossip. A bare IPv6 address has none.
+    /// An address with Consul's RPC or HTTP port, which people mistake for the gossip port. The end of a bare IPv6
+    /// address is no port.
     private static final Pattern OTHER_PORT = Pattern.compile("([^:=]*|\\[.*]):(8300|8500)");
 
-    private RetryJoinParser() {}
+    private final Variable<?> source;
+    private final List<String> entries = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
-    static List<String> read(Environment environment, Consumer<Problem> problems, List<String> warnings) {
-        List<String> entries = new ArrayList<>();
-        Iterator<String> words;
-        try {
-            words = WordSplitter.split(environment.get(NAME).orElse("")).iterator();
-        } catch (IllegalArgumentException e) {
-            problems.accept(new Problem(
-                    NAME + " can't be split into words: " + e.getMessage(),
-                    "give addresses, or provider=… strings in quotes, separated by spaces"));
-            return entries;
-        }
-        while (words.hasNext()) {
-            String word = words.next();
-            String[] flag = word.split("=", 2);
-            // The flags that people write in the variable, since Consul has the value behind them.
-            boolean joins =
-                    List.of("-retry-join", "--retry-join", "-join", "--join").contains(flag[0]);
-            boolean hasValue = flag.length == 2 || words.hasNext();
-            if (word.startsWith("-") && !(joins && hasValue)) {
-                problems.accept(new Problem(
-                        NAME + " has the flag '" + flag[0] + "'" + (hasValue ? "" : " with nothing to join behind it"),
-                        "give addresses without flags, and other flags as arguments"));
-                continue;
-            }
-            String entry = !joins ? word : flag.length == 2 ? flag[1] : words.next();
-            Optional<Problem> problem = problem(entry);
-            problem.ifPresent(problems);
-            if (problem.isEmpty()) {
-                entries.add(entry);
-                if (OTHER_PORT.matcher(entry).matches()) {
-                    warnings.add(NAME + " has '" + entry
-                            + "', but agents join by gossip, at port 8301 unless it was changed");
-                }
-            }
-        }
-        return entries;
+    private RetryJoinParser(Variable<?> source) {
+        this.source = source;
     }
 
-    private static Optional<Problem> problem(String entry) {
+    /// The usable entries, and a problem for each of the others.
+    static Reading<List<String>> parse(Variable<?> source, String text) {
+        Iterator<String> words;
+        try {
+            words = WordSplitter.split(text).iterator();
+        } catch (IllegalArgumentException e) {
+            return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
+        }
+        RetryJoinParser parser = new RetryJoinParser(source);
+        while (words.hasNext()) {
+            String word = words.next();
+            if (word.startsWith("-")) {
+                parser.readFlag(word, words);
+            } else {
+                parser.readEntry(word);
+            }
+        }
+        return new Reading<>(Optional.of(List.copyOf(parser.entries)), parser.problems);
+    }
+
+    static List<String> warnings(List<String> entries) {
+        List<String> warnings = new ArrayList<>();
+        for (String entry : entries) {
+            if (OTHER_PORT.matcher(entry).matches()) {
+                warnings.add(Variables.CONSUL_RETRY_JOIN + " has '" + entry
+                        + "', but agents join by gossip, at port 8301 unless it was changed");
+            }
+        }
+        return warnings;
+    }
+
+    private void readFlag(String word, Iterator<String> rest) {
+        String[] nameAndValue = word.split("=", 2);
+        String name = nameAndValue[0];
+        boolean includesValue = nameAndValue.length == 2;
+        if (!includesValue && !rest.hasNext()) {
+            refuse("has the flag '" + name + "' with nothing to join behind it", FLAG_REMEDY);
+        } else if (!JOIN_FLAGS.contains(name)) {
+            refuse("has the flag '" + name + "'", FLAG_REMEDY);
+        } else if (includesValue) {
+            readEntry(nameAndValue[1]);
+        } else {
+            readEntry(rest.next());
+        }
+    }
+
+    private void readEntry(String entry) {
         if (entry.isBlank()) {
-            return Optional.of(new Problem(NAME + " has an empty entry", "remove the quotes with nothing in them"));
+            refuse("has an empty entry", "remove the quotes with nothing in them");
+        } else if (isTemplateOrProvider(entry)) {
+            entries.add(entry);
+        } else if (entry.contains("://")) {
+            refuse("has the URL '" + UrlMasker.of(entry) + "', but agents join by gossip", "give host or host:8301");
+        } else if (entry.contains("=")) {
+            // The value may be a secret key, so only its name is shown.
+            String key = UrlMasker.of(entry.substring(0, entry.indexOf('=')));
+            refuse(
+                    "has '" + key + "=…' as an entry of its own",
+                    "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\"");
+        } else if (entry.contains(",") || entry.contains(";")) {
+            refuse("has '" + UrlMasker.of(entry) + "' as one address", "separate addresses by spaces");
+        } else {
+            entries.add(entry);
         }
-        if (Stream.of("{{", "provider=", "\"provider\"").anyMatch(entry::contains)) {
-            return Optional.empty();
-        }
-        if (entry.contains("://")) {
-            return Optional.of(new Problem(
-                    NAME + " has the URL '" + UrlMasker.of(entry) + "', but agents join by gossip",
-                    "give host or host:8301"));
-        }
-        int equals = entry.indexOf('=');
-        if (equals >= 0) {
-            // The value may be a secret key: only the name is shown.
-            return Optional.of(new Problem(
-                    NAME + " has '" + UrlMasker.of(entry.substring(0, equals)) + "=…' as an entry of its own",
-                    "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\""));
-        }
-        return entry.matches("[^,;]*")
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        NAME + " has '" + UrlMasker.of(entry) + "' as one address", "separate addresses by spaces"));
+    }
+
+    private static boolean isTemplateOrProvider(String entry) {
+        return entry.contains("{{") || entry.contains("provider=") || entry.contains("\"provider\"");
+    }
+
+    private void refuse(String fault, String remedy) {
+        problems.add(source.problem(fault, remedy));
     }
 }

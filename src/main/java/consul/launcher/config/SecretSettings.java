@@ -2,18 +2,15 @@ package consul.launcher.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Secrets of the agent's configuration that come by variables, or by files that variables name, as ECS and Docker
 /// mount them. They reach Consul by a file that only its user can read, never on its command line.
-public final class SecretSettings {
+///
+/// @param problems none of them quotes a secret
+public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
 
     /// @param key the path in Consul's configuration, such as `acl.tokens.agent`
     /// @param value never printed
@@ -24,80 +21,67 @@ public final class SecretSettings {
         }
     }
 
-    /// What they are passed to Consul in, in the configuration directory.
+    /// The file in the configuration directory that passes the secrets to Consul.
     public static final String FILE = "launcher-secrets.json";
 
-    private static final String GOSSIP_KEY = "encrypt";
+    /// A variable, and the key that it sets in Consul's configuration.
+    private record Mapping(Variable<String> variable, String key) {
 
-    /// The variables and what they set, in Consul's configuration.
-    private static final Map<String, String> KEYS = new LinkedHashMap<>();
-
-    static {
-        KEYS.put("CONSUL_ENCRYPT", GOSSIP_KEY);
-        KEYS.put("CONSUL_ACL_AGENT_TOKEN", "acl.tokens.agent");
-        KEYS.put("CONSUL_ACL_DEFAULT_TOKEN", "acl.tokens.default");
-        KEYS.put("CONSUL_ACL_REPLICATION_TOKEN", "acl.tokens.replication");
+        /// The names of the variable and its `_FILE` form, as far as they are set.
+        List<String> namesIn(Environment environment) {
+            return environment.present(variable.name(), variable.fileForm().name());
+        }
     }
 
-    private SecretSettings() {}
+    private static final List<Mapping> MAPPINGS = List.of(
+            new Mapping(Variables.CONSUL_ENCRYPT, "encrypt"),
+            new Mapping(Variables.CONSUL_ACL_AGENT_TOKEN, "acl.tokens.agent"),
+            new Mapping(Variables.CONSUL_ACL_DEFAULT_TOKEN, "acl.tokens.default"),
+            new Mapping(Variables.CONSUL_ACL_REPLICATION_TOKEN, "acl.tokens.replication"));
+
+    public SecretSettings {
+        secrets = List.copyOf(secrets);
+        problems = List.copyOf(problems);
+    }
 
     /// The variables that are set and not empty.
     public static List<String> names(Environment environment) {
-        return KEYS.keySet().stream()
-                .flatMap(name -> Stream.of(name, name + "_FILE"))
-                .filter(name -> environment.get(name).isPresent())
-                .toList();
+        List<String> names = new ArrayList<>();
+        for (Mapping mapping : MAPPINGS) {
+            names.addAll(mapping.namesIn(environment));
+        }
+        return names;
     }
 
-    /// Reads the variables; what is wrong goes to `problems`, without a piece of the secret.
+    /// Reads the variables and their files.
     ///
     /// @param isPassed whether a secret will reach Consul, by its key and its variable; one that won't isn't read
-    public static List<Secret> read(
-            Environment environment, BiPredicate<String, String> isPassed, Consumer<Problem> problems) {
+    public static SecretSettings read(Environment environment, BiPredicate<String, String> isPassed) {
         List<Secret> secrets = new ArrayList<>();
-        KEYS.forEach((variable, key) -> {
-            List<String> names = environment.present(variable, variable + "_FILE");
-            if (names.isEmpty() || !isPassed.test(key, names.getFirst())) {
-                return;
+        List<Problem> problems = new ArrayList<>();
+        for (Mapping mapping : MAPPINGS) {
+            List<String> names = mapping.namesIn(environment);
+            if (names.isEmpty() || !isPassed.test(mapping.key(), names.getFirst())) {
+                continue;
             }
-            if (names.size() > 1) {
-                problems.accept(new Problem(variable + " and " + variable + "_FILE are both set", "unset one of them"));
-                return;
+            Reading<String> reading = readVariableOrFile(environment, mapping.variable());
+            problems.addAll(reading.problems());
+            if (reading.value().isPresent()) {
+                secrets.add(new Secret(mapping.key(), reading.value().get(), names.getFirst()));
             }
-            String name = names.getFirst();
-            Optional<String> value = name.equals(variable)
-                    ? SecretFiles.value(environment, name, problems)
-                    : SecretFiles.read(name, Path.of(environment.get(name).orElseThrow()), problems);
-            value.filter(it -> isUsable(key, it, name, problems))
-                    .ifPresent(it -> secrets.add(new Secret(key, it, name)));
-        });
-        return secrets;
+        }
+        return new SecretSettings(secrets, problems);
     }
 
-    private static boolean isUsable(String key, String value, String variable, Consumer<Problem> problems) {
-        if (!key.equals(GOSSIP_KEY)) {
-            boolean isToken = !value.startsWith("{");
-            if (!isToken) {
-                problems.accept(new Problem(
-                        variable + " holds no ACL token, but JSON",
-                        "give the token's SecretID alone; of a secret in JSON, name its key in valueFrom"));
-            }
-            return isToken;
+    private static Reading<String> readVariableOrFile(Environment environment, Variable<String> variable) {
+        Optional<Path> file = environment.value(variable.fileForm());
+        if (file.isEmpty()) {
+            return environment.read(variable);
         }
-        if (isGossipKey(value)) {
-            return true;
+        if (environment.has(variable)) {
+            return Reading.refused(
+                    variable.problem("and " + variable.fileForm() + " are both set", "unset one of them"));
         }
-        problems.accept(new Problem(
-                variable + " holds no gossip key, which is 16, 24 or 32 bytes in Base64",
-                "make one by: consul keygen"));
-        return false;
-    }
-
-    private static boolean isGossipKey(String text) {
-        try {
-            return List.of(16, 24, 32).contains(Base64.getDecoder().decode(text).length);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return SecretFiles.read(variable, file.get());
     }
 }

@@ -1,16 +1,11 @@
 package consul.launcher.config;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
-/// All settings, read once from the environment. A wrong value is replaced by a usable one, and its problem is kept
-/// with the part that it belongs to: it only stops a launch that uses this part. The secrets for Consul are read by
-/// [SecretSettings], once it is known which of them are used.
-///
-/// @param faults what is wrong; of the agent's variables see [AgentSettings#faults]
+/// All settings, read once from the environment. A wrong value is replaced by its default or counts as unset, and
+/// [#problems] reports it. The secrets for Consul are read by [SecretSettings], once it is known which are used.
 public record Settings(
         Environment environment,
         ContainerSettings container,
@@ -20,41 +15,37 @@ public record Settings(
         ConsulApiSettings consulApi,
         RecoverySettings recovery,
         SnapshotSettings snapshot,
-        HookSettings hooks,
-        List<Fault> faults) {
+        HookSettings hooks) {
 
+    /// A group of variables that are used together. A problem only stops a command that uses its part.
     public enum Part {
         CONTAINER,
+        AGENT,
+        SECRETS,
         METADATA,
+        /// The EC2 API, and what all AWS APIs share.
         EC2_API,
-        /// The proxy for the EC2 API. Consul may know what to do with one that the launcher can't use.
+        /// The proxy for the AWS APIs. It is a part of its own because Consul may accept one that the launcher can't.
         PROXY,
         CONSUL_API,
         RECOVERY,
         SNAPSHOT,
-        HOOKS
-    }
-
-    public record Fault(Part part, Problem problem) {}
-
-    public Settings {
-        faults = List.copyOf(faults);
+        HOOKS,
+        /// The starter script's own variables, which are not for users.
+        STARTER
     }
 
     public static Settings read(Environment environment) {
-        List<Fault> faults = new ArrayList<>();
-        AgentSettings agent = AgentSettings.from(environment);
         return new Settings(
                 environment,
-                ContainerSettings.from(environment, of(Part.CONTAINER, faults)),
-                agent,
-                MetadataSettings.from(environment, of(Part.METADATA, faults)),
-                Ec2ApiSettings.from(environment, of(Part.EC2_API, faults), of(Part.PROXY, faults)),
-                ConsulApiSettings.from(environment, of(Part.CONSUL_API, faults)),
-                RecoverySettings.from(environment, agent.tag(), of(Part.RECOVERY, faults)),
-                SnapshotSettings.from(environment, of(Part.SNAPSHOT, faults)),
-                HookSettings.from(environment, of(Part.HOOKS, faults)),
-                faults);
+                ContainerSettings.from(environment),
+                AgentSettings.from(environment),
+                MetadataSettings.from(environment),
+                Ec2ApiSettings.from(environment),
+                ConsulApiSettings.from(environment),
+                RecoverySettings.from(environment),
+                SnapshotSettings.from(environment),
+                HookSettings.from(environment));
     }
 
     /// The settings as if these variables were set too.
@@ -67,14 +58,8 @@ public record Settings(
         return read(new Environment(all));
     }
 
-    private static Consumer<Problem> of(Part part, List<Fault> faults) {
-        return problem -> faults.add(new Fault(part, problem));
-    }
-
+    /// What is wrong with the variables of a part. Files that they name are not read.
     public List<Problem> problems(Part part) {
-        return faults.stream()
-                .filter(fault -> fault.part() == part)
-                .map(Fault::problem)
-                .toList();
+        return new VariableCheck(environment).problems(part);
     }
 }

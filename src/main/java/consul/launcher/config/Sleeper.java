@@ -2,7 +2,7 @@ package consul.launcher.config;
 
 import java.time.Duration;
 
-/// Lets time pass between two attempts: `Thread::sleep`, but for tests.
+/// Waits between two attempts. It is `Thread::sleep`, except in tests.
 public interface Sleeper {
     void sleep(Duration duration) throws InterruptedException;
 }

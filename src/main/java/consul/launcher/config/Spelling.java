@@ -8,46 +8,54 @@ public final class Spelling {
 
     private Spelling() {}
 
-    /// The name with the fewest typing errors between, if those are few for its length: none below 4 characters, one
-    /// below 10, else two.
+    /// The name that differs from the word by the fewest typing errors; empty if none is close enough.
     ///
-    /// @param ignored how many characters at the names' beginning don't count for their length
+    /// @param ignored the length of a prefix that all names share, which doesn't count for their length
     public static Optional<String> closest(String word, Collection<String> names, int ignored) {
-        String best = "";
+        Optional<String> best = Optional.empty();
         int fewest = Integer.MAX_VALUE;
         for (String name : names) {
-            int length = name.length() - ignored;
-            int most = length < 4 ? 0 : length < 10 ? 1 : 2;
-            int errors = errors(word, name, most);
-            if (errors > 0 && errors <= most && errors < fewest) {
-                best = name;
+            int allowed = allowedErrors(name.length() - ignored);
+            if (Math.abs(word.length() - name.length()) > allowed) {
+                continue;
+            }
+            int errors = errors(word, name);
+            if (errors > 0 && errors <= allowed && errors < fewest) {
+                best = Optional.of(name);
                 fewest = errors;
             }
         }
-        return best.isEmpty() ? Optional.empty() : Optional.of(best);
+        return best;
     }
 
-    /// How many characters are missing, too many, others, or exchanged with their neighbour: the optimal string
-    /// alignment distance, or some number above `most`. Two words that differ are done with after a few characters,
-    /// since this runs in every start.
-    private static int errors(String a, String b, int most) {
-        if (Math.abs(a.length() - b.length()) > most) {
-            return most + 1;
+    private static int allowedErrors(int length) {
+        if (length < 4) {
+            return 0;
         }
-        int same = 0;
-        while (same < a.length() && same < b.length() && a.charAt(same) == b.charAt(same)) {
-            same++;
+        return length < 10 ? 1 : 2;
+    }
+
+    /// How many characters are missing, added, replaced, or swapped with their neighbour: the optimal string alignment
+    /// distance.
+    private static int errors(String a, String b) {
+        // distance[i][j] is that between the first i characters of a and the first j of b.
+        int[][] distance = new int[a.length() + 1][b.length() + 1];
+        for (int i = 0; i <= a.length(); i++) {
+            for (int j = 0; j <= b.length(); j++) {
+                if (i == 0 || j == 0) {
+                    distance[i][j] = i + j;
+                    continue;
+                }
+                int missingOrAdded = Math.min(distance[i - 1][j], distance[i][j - 1]) + 1;
+                int replaced = distance[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                distance[i][j] = Math.min(missingOrAdded, replaced);
+                boolean swapped =
+                        i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
+                if (swapped) {
+                    distance[i][j] = Math.min(distance[i][j], distance[i - 2][j - 2] + 1);
+                }
+            }
         }
-        String left = a.substring(same);
-        String right = b.substring(same);
-        if (left.isEmpty() || right.isEmpty() || most == 0) {
-            return Math.max(left.length(), right.length());
-        }
-        int other = errors(left.substring(1), right.substring(1), most - 1);
-        int missing = errors(left, right.substring(1), most - 1);
-        int tooMany = errors(left.substring(1), right, most - 1);
-        boolean exchanged = left.regionMatches(0, right, 1, 1) && left.regionMatches(1, right, 0, 1);
-        int behind = exchanged ? errors(left.substring(2), right.substring(2), most - 1) : most;
-        return 1 + Math.min(Math.min(other, missing), Math.min(tooMany, behind));
+        return distance[a.length()][b.length()];
     }
 }

@@ -17,24 +17,30 @@ public final class UrlMasker {
     public static String of(String url) {
         int scheme = url.indexOf(SCHEME_END);
         int start = scheme < 0 ? 0 : scheme + SCHEME_END.length();
+        String prefix = url.substring(0, start);
         String rest = url.substring(start);
-        // A password with a question mark in it, or an address in the query: both are hidden.
-        String shown = rest.matches("(?s)[^?#]*[?#].*@.*")
-                ? HIDDEN
-                : rest.replaceFirst("(?s).*@", HIDDEN + "@").replaceFirst("(?s)([?#]).*", "$1" + HIDDEN);
-        return url.substring(0, start) + shown;
+        if (rest.matches("(?s)[^?#]*[?#].*@.*")) {
+            // Either the password has a question mark or the query has an @, so any part may be secret.
+            return prefix + HIDDEN;
+        }
+        String withoutUser = rest.replaceFirst("(?s).*@", HIDDEN + "@");
+        return prefix + withoutUser.replaceFirst("(?s)([?#]).*", "$1" + HIDDEN);
     }
 
     /// Masks every URL in a text: each word with `://` in it.
     public static String inText(String text) {
-        return text.contains(SCHEME_END)
-                ? URL.matcher(text).replaceAll(url -> Matcher.quoteReplacement(word(url.group())))
-                : text;
+        if (!text.contains(SCHEME_END)) {
+            return text;
+        }
+        return URL.matcher(text).replaceAll(url -> Matcher.quoteReplacement(maskWord(url.group())));
     }
 
-    /// What is masked already keeps the punctuation behind it.
-    private static String word(String word) {
-        int query = word.indexOf("?" + HIDDEN);
-        return query < 0 ? of(word) : of(word.substring(0, query)) + word.substring(query);
+    /// If the query is masked already, the punctuation behind it stays.
+    private static String maskWord(String word) {
+        int maskedQuery = word.indexOf("?" + HIDDEN);
+        if (maskedQuery < 0) {
+            return of(word);
+        }
+        return of(word.substring(0, maskedQuery)) + word.substring(maskedQuery);
     }
 }

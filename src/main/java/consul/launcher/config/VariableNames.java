@@ -1,115 +1,82 @@
 package consul.launcher.config;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
-/// The names of the variables that the launcher reads. Warns of names that are probably misspelt, and of values in
-/// quotes or with what a shell would have replaced. Variables of the AWS SDKs and of proxies aren't checked.
+/// Warns of variables that are probably mistyped, in their name or their value. Only the launcher's and Consul's
+/// variables are checked: those of AWS, of proxies and of the system are shared with other programs.
 public final class VariableNames {
 
     private static final String PREFIX = "CONSUL_";
-    private static final String LOCAL_CONFIG = "CONSUL_LOCAL_CONFIG";
 
-    /// As docs/reference.md lists them, without `CONSUL_`.
-    private static final List<String> CONSULS = List.of("""
-            ACL_AGENT_TOKEN ACL_AGENT_TOKEN_FILE ACL_DEFAULT_TOKEN ACL_DEFAULT_TOKEN_FILE ACL_REPLICATION_TOKEN
-            ACL_REPLICATION_TOKEN_FILE ALLOW_PRIVILEGED_PORTS AUTOSCALING_GROUP BIND BIND_INTERFACE CACERT CAPATH
-            CLIENT CLIENT_CERT CLIENT_INTERFACE CLIENT_KEY CONFIG_DIR DATA_DIR DATA_DIR_WAIT DISABLE_PERM_MGMT ENCRYPT
-            ENCRYPT_FILE GID HTTP_ADDR HTTP_SSL HTTP_SSL_VERIFY HTTP_TOKEN HTTP_TOKEN_FILE
-            LAUNCHER_JVM_OPTIONS LAUNCHER_MODE LAUNCH_HOOK
-            LEAVE LOCAL_CONFIG METADATA QUORUM_RECOVERY QUORUM_RECOVERY_CONFIRM QUORUM_RECOVERY_MAX_LOSS RETRY_JOIN
-            SERVER SNAPSHOT_INTERVAL SNAPSHOT_RESTORE SNAPSHOT_RETAIN SNAPSHOT_URL STOP_TIMEOUT TERMINATION_HOOK
-            TLS_SERVER_NAME UI UID""".split("\\s+"));
+    private static final List<String> WITH_PREFIX = declaredNames(PREFIX + ".*");
+    private static final List<String> WITHOUT_PREFIX = declaredNames("(BOOTSTRAP|TAG)_.*");
 
-    private static final List<String> OTHERS = List.of("BOOTSTRAP_EXPECT", "TAG_KEY", "TAG_VALUE");
+    /// Variables of other programs whose names are close to declared ones, without the prefix.
+    private static final Set<String> FOREIGN = Set.of("CLIENTS", "GRPC_ADDR", "HTTP_AUTH", "SERVERS");
 
-    /// Consul's own and widespread ones that the launcher doesn't read, as far as they are close to those above, and
-    /// what the launcher's own script reads. Without `CONSUL_` too.
-    private static final Set<String> FOREIGN = Set.of("CLIENTS", "GRPC_ADDR", "HTTP_AUTH", "LAUNCHER_HOME", "SERVERS");
-
-    /// Variables that are split into words, with quotes.
-    private static final Set<String> WORDS = Set.of("CONSUL_BIND", "CONSUL_CLIENT", "CONSUL_RETRY_JOIN");
+    /// What Kubernetes and Docker's links set for a service or container whose name begins with `consul`.
+    private static final Pattern OF_PLATFORM = Pattern.compile("_(PORT|NAME)$|_(PORT|SERVICE|ENV)_");
 
     private VariableNames() {}
 
-    /// All names that the launcher reads.
-    static List<String> known() {
-        return Stream.concat(OTHERS.stream(), CONSULS.stream().map(PREFIX::concat))
-                .toList();
-    }
-
-    /// A warning for each variable whose name is close to one of the launcher's that isn't set, and for each of the
-    /// launcher's whose value has quotes around it, as a file for Docker's `--env-file` passes them on. Also
-    /// those of [IgnoredSettings].
+    /// Warnings about misspelt names, and those of [Cleaning] and [IgnoredSettings].
     public static List<String> warnings(Environment environment) {
-        List<String> known = known();
-        Stream<String> mistyped = environment.variables().keySet().stream()
-                .flatMap(name -> (known.contains(name)
-                                ? quoted(environment, name).or(() -> unexpanded(environment, name))
-                                : misspelt(environment, name))
-                        .stream())
-                .sorted();
-        return Stream.concat(mistyped, IgnoredSettings.warnings(environment).stream())
-                .toList();
-    }
-
-    private static Optional<String> quoted(Environment environment, String name) {
-        return isQuoted(name, environment.variables().getOrDefault(name, "").strip())
-                ? Optional.of(name + " is in quotes, which were taken off: remove them")
-                : Optional.empty();
-    }
-
-    /// What a shell would have replaced. ECS and files of variables don't.
-    private static Optional<String> unexpanded(Environment environment, String name) {
-        return environment
-                .get(name)
-                .filter(value ->
-                        value.matches("(?s)~/.*|\\$[A-Za-z_{].*|.*\\$\\{[A-Za-z_].*") && !name.equals(LOCAL_CONFIG))
-                .map(_ ->
-                        name + " has a ~ or $ that nothing replaced, so it is taken as it is: write out what it stands"
-                                + " for");
+        List<String> warnings = new ArrayList<>();
+        environment.variables().forEach((name, text) -> {
+            Optional<Variable<?>> declared = Variables.named(name);
+            if (declared.isEmpty()) {
+                misspelt(environment, name).ifPresent(warnings::add);
+            } else if (WITH_PREFIX.contains(name) || WITHOUT_PREFIX.contains(name)) {
+                Cleaning.warning(declared.get(), text).ifPresent(warnings::add);
+            }
+        });
+        Collections.sort(warnings);
+        warnings.addAll(IgnoredSettings.warnings(environment));
+        return warnings;
     }
 
     private static Optional<String> misspelt(Environment environment, String name) {
-        return FOREIGN.contains(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name) || isOfPlatform(name)
-                ? Optional.empty()
-                : meant(name)
-                        .filter(meant -> !environment.isSet(meant))
-                        .map(meant -> name + " is no variable that the launcher knows: did you mean " + meant + "?");
-    }
-
-    /// Whether there are quotes around all of the value that aren't a part of it. HCL may begin and end with double
-    /// ones.
-    static boolean isQuoted(String name, String value) {
-        int last = value.length() - 1;
-        return last > 0
-                && (value.charAt(0) == '\'' || (value.charAt(0) == '"' && !name.equals(LOCAL_CONFIG)))
-                && value.indexOf(value.charAt(0), 1) == last
-                && !WORDS.contains(name);
+        if (FOREIGN.contains(withoutPrefix(name)) || OF_PLATFORM.matcher(name).find()) {
+            return Optional.empty();
+        }
+        Optional<String> meant = meant(name);
+        if (meant.isEmpty() || environment.isSet(meant.get())) {
+            return Optional.empty();
+        }
+        return Optional.of(name + " is no variable that the launcher knows: did you mean " + meant.get() + "?");
     }
 
     private static Optional<String> meant(String name) {
         String upper = name.toUpperCase(Locale.ROOT).replace('-', '_');
-        String bare = upper.startsWith(PREFIX) ? upper.substring(PREFIX.length()) : upper;
-        if (OTHERS.contains(bare)) {
-            return Optional.of(bare);
+        if (WITHOUT_PREFIX.contains(withoutPrefix(upper))) {
+            return Optional.of(withoutPrefix(upper));
         }
-        List<String> all = CONSULS.stream().map(PREFIX::concat).toList();
-        if (all.contains(upper)) {
+        if (WITH_PREFIX.contains(upper)) {
             return Optional.of(upper);
         }
-        return upper.startsWith("CON")
-                ? Spelling.closest(upper, all, PREFIX.length())
-                : Spelling.closest(upper, OTHERS, 0);
+        // The rest of the prefix may be misspelt too.
+        if (upper.startsWith("CON")) {
+            return Spelling.closest(upper, WITH_PREFIX, PREFIX.length());
+        }
+        return Spelling.closest(upper, WITHOUT_PREFIX, 0);
     }
 
-    /// What Kubernetes and Docker's links set for a service or container whose name begins with `consul`.
-    private static boolean isOfPlatform(String name) {
-        return name.endsWith("_PORT")
-                || name.endsWith("_NAME")
-                || Stream.of("_PORT_", "_SERVICE_", "_ENV_").anyMatch(name::contains);
+    private static String withoutPrefix(String name) {
+        return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
+    }
+
+    private static List<String> declaredNames(String regex) {
+        return Variables.all().stream()
+                .filter(variable -> variable.part() != Settings.Part.STARTER)
+                .map(Variable::name)
+                .filter(Pattern.compile(regex).asMatchPredicate())
+                .sorted()
+                .toList();
     }
 }

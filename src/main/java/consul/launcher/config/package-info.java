@@ -1,4 +1,5 @@
-/// Settings: every variable, read once, with what is wrong with it; problems, origins and the log.
+/// The settings, with problems, origins and the log. Start at [Variables], which declares every variable.
+/// [Environment#read] cleans and parses one, and [Settings] groups the values and reports their problems.
 @NullMarked
 package consul.launcher.config;
 

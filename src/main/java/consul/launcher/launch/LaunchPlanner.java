@@ -133,8 +133,9 @@ public final class LaunchPlanner {
         if (container.mode() == ContainerSettings.Mode.SUPERVISE && !agent.isPlain()) {
             checkWatch();
         }
-        List<Secret> secrets =
-                SecretSettings.read(settings.environment(), agent::passesSecret, diagnostics.problems()::add);
+        SecretSettings secretSettings = SecretSettings.read(settings.environment(), agent::passesSecret);
+        secretSettings.problems().forEach(diagnostics.problems()::add);
+        List<Secret> secrets = secretSettings.secrets();
         SetupPlanner.Plan setup = role.isEmpty() ? NO_SETUP : setup(local, command, privileges, secrets);
         if (asks && !settings.problems(Part.METADATA).isEmpty()) {
             throwIfRefused();
@@ -325,7 +326,7 @@ public final class LaunchPlanner {
             problems.addAll(settings.problems(Part.EC2_API));
         }
         problems.addAll(settings.problems(Part.CONSUL_API));
-        settings.consulApi().checkTokenFile(problems::add);
+        problems.addAll(settings.consulApi().tokenFileProblems());
     }
 
     /// The text of `CONSUL_LOCAL_CONFIG`, if it is to be written (rules 1 and 9): one that Consul can't read ends the

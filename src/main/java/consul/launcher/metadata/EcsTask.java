@@ -7,6 +7,7 @@ import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -26,7 +27,7 @@ record EcsTask(
         NetworkMode networkMode,
         Optional<Sourced<String>> address) {
 
-    /// The cluster's name is missing in old ones.
+    /// A task's ARN, with the region and the id as groups. The old form has no cluster name before the id.
     private static final Pattern ARN =
             Pattern.compile("arn:[^:]+:ecs:([^:]*):[^:]*:task/(?:[^/]+/)?(" + MetadataFormats.TASK_ID + ")");
 
@@ -48,25 +49,26 @@ record EcsTask(
 
     static EcsTask of(JsonNode task) {
         Matcher arn = ARN.matcher(task.path("TaskARN").asText());
-        boolean hasArn = arn.matches();
-        String cluster = task.path("Cluster").asText();
+        Optional<Sourced<String>> id = Optional.empty();
+        Optional<Sourced<String>> region = Optional.empty();
+        if (arn.matches()) {
+            region = value("TaskARN", Objects.requireNonNull(arn.group(1)), AwsRegion::isOne);
+            id = Optional.of(sourced("TaskARN", Objects.requireNonNull(arn.group(2))));
+        }
+        String clusterNameOrArn = task.path("Cluster").asText();
+        String cluster = clusterNameOrArn.substring(clusterNameOrArn.lastIndexOf('/') + 1);
         // The containers of a task share its network mode, and in awsvpc mode its interface.
         List<JsonNode> networks = new ArrayList<>();
         for (JsonNode container : list(task, "Containers")) {
             list(container, "Networks").forEach(networks::add);
         }
         return new EcsTask(
-                value("TaskARN", hasArn ? arn.group(2) : "", id -> !id.isEmpty()),
-                value("TaskARN", hasArn ? arn.group(1) : "", AwsRegion::isOne),
-                // A name, or the ARN that ends with it.
-                value("Cluster", cluster.substring(cluster.lastIndexOf('/') + 1), MetadataFormats::isClusterName),
+                id,
+                region,
+                value("Cluster", cluster, MetadataFormats::isClusterName),
                 value("AvailabilityZone", task.path("AvailabilityZone").asText(), AwsRegion::isZone),
                 task.path("LaunchType").asText(),
-                networks.stream()
-                        .map(EcsTask::networkMode)
-                        .filter(mode -> mode != NetworkMode.UNKNOWN)
-                        .findFirst()
-                        .orElse(NetworkMode.UNKNOWN),
+                firstKnownMode(networks),
                 address(networks, "IPv4Addresses").or(() -> address(networks, "IPv6Addresses")));
     }
 
@@ -74,11 +76,21 @@ record EcsTask(
         for (JsonNode network : networks) {
             for (JsonNode address : list(network, key)) {
                 if (networkMode(network) == NetworkMode.AWSVPC && MetadataFormats.isAddress(address.asText())) {
-                    return value(key, address.asText(), _ -> true);
+                    return Optional.of(sourced(key, address.asText()));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static NetworkMode firstKnownMode(List<JsonNode> networks) {
+        for (JsonNode network : networks) {
+            NetworkMode mode = networkMode(network);
+            if (mode != NetworkMode.UNKNOWN) {
+                return mode;
+            }
+        }
+        return NetworkMode.UNKNOWN;
     }
 
     private static NetworkMode networkMode(JsonNode network) {
@@ -92,9 +104,11 @@ record EcsTask(
     }
 
     private static Optional<Sourced<String>> value(String key, String text, Predicate<String> format) {
-        return Optional.of(text)
-                .filter(format)
-                .map(it -> new Sourced<>(it, Origin.metadata("ECS task metadata " + key)));
+        return format.test(text) ? Optional.of(sourced(key, text)) : Optional.empty();
+    }
+
+    private static Sourced<String> sourced(String key, String text) {
+        return new Sourced<>(text, Origin.metadata("ECS task metadata " + key));
     }
 
     private static JsonNode list(JsonNode node, String name) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param nodeName the EC2 instance's id, or the ECS task's if there is no instance or it is wanted by
 /// [IdentityField#TASK_NAME]
 /// @param address the address that other agents reach, IPv4 or IPv6 without brackets
-/// @param region also if it wasn't asked for, but came along
+/// @param region present whenever a response had it, even if it wasn't asked for
 /// @param nodeMeta availability-zone, instance-type, instance-id, ecs-cluster and ecs-task, in this order
 /// @param networkMode of the ECS task
 public record Identity(
@@ -27,12 +27,16 @@ public record Identity(
         nodeMeta = Collections.unmodifiableMap(new LinkedHashMap<>(nodeMeta));
     }
 
-    /// The EC2 instance's id, if EC2 said it: a name that a user gave proves nothing.
+    /// The EC2 instance's id, if it came from metadata. A node name that only looks like one doesn't count.
     public Optional<String> instanceId() {
-        return Optional.ofNullable(nodeMeta.get("instance-id"))
-                .or(() -> nodeName)
-                .filter(value -> value.origin().kind() == Origin.Kind.METADATA && InstanceId.isOne(value.value()))
-                .map(Sourced::value);
+        Sourced<String> id = nodeMeta.get("instance-id");
+        if (id == null) {
+            id = nodeName.orElse(null);
+        }
+        if (id == null || id.origin().kind() != Origin.Kind.METADATA || !InstanceId.isOne(id.value())) {
+            return Optional.empty();
+        }
+        return Optional.of(id.value());
     }
 
     public Identity withNodeMeta(String key, Sourced<String> value) {

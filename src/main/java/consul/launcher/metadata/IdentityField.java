@@ -8,7 +8,7 @@ public enum IdentityField {
     TASK_NAME,
     ADDRESS,
     REGION,
-    /// Availability zone, instance type and the like: taken along, and never a reason to ask or to fail.
+    /// Availability zone, instance type and the like. They are optional: no lookup fails for lack of them.
     NODE_META,
     NETWORK_MODE
 }

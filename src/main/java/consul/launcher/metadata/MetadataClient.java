@@ -1,5 +1,6 @@
 package consul.launcher.metadata;
 
+import consul.launcher.config.Durations;
 import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.Sleeper;
 import consul.launcher.http.Http;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 import okhttp3.Request;
 
 /// Client of the metadata services of EC2 and ECS. Retries within one total time, and records every attempt. Never
-/// uses a proxy, which would get its own identity. For one thread.
+/// uses a proxy, since the service would answer with the proxy's identity. Not thread-safe.
 ///
 /// EC2 is asked by version 2: first for a session token, then with it. Version 1 has none, and is used only if the
 /// token's path doesn't exist or isn't allowed.
@@ -33,17 +34,18 @@ final class MetadataClient {
     /// The longest that EC2 gives, 6 hours.
     private static final String TTL_SECONDS = "21600";
 
-    private static final Set<Integer> NO_VERSION_2 = Set.of(403, 404, 405);
+    /// The answers to a request for a token by which a service says that it has no version 2.
+    static final Set<Integer> NO_VERSION_2 = Set.of(403, 404, 405);
 
     /// An ECS task with ten containers has 15 KB, EC2's identity document 500 bytes.
     private static final int MAX_TASK_BYTES = 1024 * 1024;
 
     private static final int MAX_BYTES = 64 * 1024;
 
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long MAX_PAUSE_MILLIS = 1000;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /// Where the connection is refused the service may just be starting, which one more attempt shows.
+    /// A refused connection is tried once more, since the service may just be starting.
     private static final int ATTEMPTS_IF_REFUSED = 2;
 
     private final MetadataSettings settings;
@@ -51,7 +53,7 @@ final class MetadataClient {
     private final Http http;
     private final List<String> attempts = new ArrayList<>();
 
-    /// What is left for requests and pauses.
+    /// The time that is left for requests and pauses.
     private Duration left;
 
     /// Headers of the reads from EC2, none in version 1; empty before the first read.
@@ -62,11 +64,13 @@ final class MetadataClient {
         this.sleeper = sleeper;
         this.left = settings.deadline();
         // Neither service has TLS, but a stand-in for them may.
-        boolean tls = (settings.ec2Endpoint().value() + " "
-                        + settings.ecsEndpoint().orElse(""))
-                .toLowerCase(Locale.ROOT)
-                .contains("https:");
+        boolean tls = isHttps(settings.ec2Endpoint().value())
+                || isHttps(settings.ecsEndpoint().orElse(""));
         this.http = new Http(tls ? Http.settings() : Http.cleartext());
+    }
+
+    private static boolean isHttps(String url) {
+        return url.toLowerCase(Locale.ROOT).startsWith("https:");
     }
 
     /// Forgets the attempts so far, and starts the total time anew.
@@ -78,13 +82,15 @@ final class MetadataClient {
     /// One line per attempt and what came back, in order; repetitions are counted.
     List<String> attempts() {
         List<String> lines = new ArrayList<>();
-        for (int i = 0, times = 1; i < attempts.size(); i += times) {
+        int times = 0;
+        for (int i = 0; i < attempts.size(); i++) {
             String line = attempts.get(i);
-            for (times = 1;
-                    i + times < attempts.size() && attempts.get(i + times).equals(line); ) {
-                times++;
+            times++;
+            boolean comesAgain = i + 1 < attempts.size() && attempts.get(i + 1).equals(line);
+            if (!comesAgain) {
+                lines.add(times == 1 ? line : line + " (" + times + " times)");
+                times = 0;
             }
-            lines.add(times == 1 ? line : line + " (" + times + " times)");
         }
         return lines;
     }
@@ -122,7 +128,10 @@ final class MetadataClient {
     /// @param expected what the text must be, for people
     MetadataResponse ec2Value(String name, Predicate<String> format, String expected) {
         MetadataResponse response = ec2("/latest/meta-data/" + name);
-        return response.isOk() && !format.test(response.body()) ? reject(response, expected) : response;
+        if (response.isOk() && !format.test(response.body())) {
+            return reject(response, expected);
+        }
+        return response;
     }
 
     private MetadataResponse readEc2(String path) {
@@ -133,18 +142,24 @@ final class MetadataClient {
             if (token.isOk() && !MetadataFormats.isToken(token.body())) {
                 return reject(token, "a session token");
             }
-            boolean version1 = NO_VERSION_2.contains(token.status()) && !settings.v1Disabled();
-            if (!token.isOk() && !version1) {
+            if (token.isOk()) {
+                session = Optional.of(Map.of(TOKEN, token.body()));
+            } else if (NO_VERSION_2.contains(token.status()) && !settings.v1Disabled()) {
+                session = Optional.of(Map.of());
+            } else {
                 return token;
             }
-            session = Optional.of(version1 ? Map.of() : Map.of(TOKEN, token.body()));
         }
         return exchange(Http.request("GET", endpoint + path, session.orElseThrow(), ""), MAX_BYTES);
     }
 
     private MetadataResponse exchange(Request request, int maxBytes) {
         MetadataResponse response = send(request, maxBytes);
-        for (int attempt = 1; isTriedAgain(response, attempt) && pause(response, attempt); attempt++) {
+        for (int attempt = 1; isTriedAgain(response, attempt); attempt++) {
+            boolean waited = pause(response, attempt);
+            if (!waited) {
+                break;
+            }
             response = send(request, maxBytes);
         }
         return response;
@@ -154,19 +169,20 @@ final class MetadataClient {
         if (attempt >= settings.attempts() || !left.isPositive()) {
             return false;
         }
-        return response.failure()
-                .map(failure -> switch (failure.kind()) {
-                    case SILENT, NO_CONNECTION, BROKEN -> true;
-                    case REFUSED -> attempt < ATTEMPTS_IF_REFUSED;
-                    case TOO_LONG -> false;
-                })
-                .orElse(response.status() == 429 || response.status() >= 500);
+        if (response.failure().isEmpty()) {
+            return response.isServerError();
+        }
+        return switch (response.failure().get().kind()) {
+            case SILENT, NO_CONNECTION, BROKEN -> true;
+            case REFUSED -> attempt < ATTEMPTS_IF_REFUSED;
+            case TOO_LONG -> false;
+        };
     }
 
-    /// Waits before the next attempt, unless there is no time left for one.
+    /// Waits before the next attempt. Returns false if no time is left for one, or if the thread is interrupted.
     private boolean pause(MetadataResponse last, int attempt) {
-        // Half of it is random: containers of one host start together.
-        long max = Math.min(FIRST_PAUSE_MILLIS << Math.min(attempt - 1, 10), MAX_PAUSE_MILLIS);
+        // Half of the pause is random, since the containers of one host start together.
+        long max = Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, attempt - 1).toMillis();
         Duration duration = Duration.ofMillis(ThreadLocalRandom.current().nextLong(max / 2, max + 1));
         left = left.minus(duration);
         if (!left.isPositive()) {

@@ -22,6 +22,16 @@ record MetadataResponse(String request, int status, String body, Optional<HttpEx
         return status == 200 && failure.isEmpty();
     }
 
+    /// Whether not even a status came back.
+    boolean isUnanswered() {
+        return status == 0;
+    }
+
+    /// Whether the status says that the service is overloaded or broken.
+    boolean isServerError() {
+        return status == 429 || status >= 500;
+    }
+
     /// Whether it answers the request for a session token, instead of a read that needs one.
     boolean isToken() {
         return request.endsWith(MetadataClient.TOKEN_PATH);
@@ -44,9 +54,18 @@ record MetadataResponse(String request, int status, String body, Optional<HttpEx
 
     /// One line for the log. Quotes a body only if it is an error or not what was expected: never a token.
     String describe() {
-        String result = failure.map(e -> (status == 0 ? "" : status + ", but ") + e.getMessage())
-                .orElseGet(() -> status + (status == 200 || body.isEmpty() ? "" : " " + excerpt()));
-        return request + " came back: " + result;
+        return request + " came back: " + outcome();
+    }
+
+    private String outcome() {
+        if (failure.isPresent()) {
+            String prefix = isUnanswered() ? "" : status + ", but ";
+            return prefix + failure.get().getMessage();
+        }
+        if (status == 200 || body.isEmpty()) {
+            return Integer.toString(status);
+        }
+        return status + " " + excerpt();
     }
 
     private String excerpt() {

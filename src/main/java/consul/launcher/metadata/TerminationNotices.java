@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Asks EC2's metadata service whether this instance is going away. A check tries each request once, since the next
-/// check is the retry, and keeps its session token for that. For one thread.
+/// check is the retry, and keeps its session token for that. Not thread-safe.
 /// <https://docs.aws.amazon.com/autoscaling/ec2/userguide/retrieving-target-lifecycle-state-through-imds.html>
 /// <https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-instance-termination-notices.html>
 public final class TerminationNotices {
@@ -34,7 +34,7 @@ public final class TerminationNotices {
 
     private final MetadataClient client;
 
-    /// @param settings for which this is [#isPossible]
+    /// @param settings must allow it, see [#isPossible]
     public TerminationNotices(MetadataSettings settings) {
         this.client = new MetadataClient(settings.tryingOnce(), Thread::sleep);
     }
@@ -53,10 +53,9 @@ public final class TerminationNotices {
         if (lifecycle.isOk() && lifecycle.body().endsWith("Terminated")) {
             return new Notice(
                     "the autoscaling group takes this instance out (target lifecycle state " + lifecycle.body() + ")",
-                    true);
+                    /* isFinal= */ true);
         }
-        boolean answered = lifecycle.isOk() || lifecycle.isNotFound();
-        if (!answered && lifecycle.status() == 0) {
+        if (lifecycle.isUnanswered()) {
             // A second request would have to wait as long.
             return new Failed(client.attempts());
         }
@@ -66,9 +65,14 @@ public final class TerminationNotices {
             String action = action(spot.body());
             return new Notice("the Spot instance is to " + action + time(spot.body()), !action.equals("hibernate"));
         }
-        return answered && spot.isNotFound()
-                ? new NoNotice(lifecycle.isOk() && lifecycle.body().equals("InService"))
-                : new Failed(client.attempts());
+        if (spot.isNotFound() && lifecycle.isOk()) {
+            return new NoNotice(lifecycle.body().equals("InService"));
+        }
+        if (spot.isNotFound() && lifecycle.isNotFound()) {
+            // The instance is in no autoscaling group.
+            return new NoNotice(/* inService= */ false);
+        }
+        return new Failed(client.attempts());
     }
 
     private static String action(String body) {

@@ -177,7 +177,7 @@ final class DoctorTest {
                 "AWS_EC2_METADATA_SERVICE_ENDPOINT", ec2.endpoint("127.0.0.1"),
                 "AWS_METADATA_SERVICE_TIMEOUT", "0.2",
                 "AWS_METADATA_SERVICE_NUM_ATTEMPTS", "1");
-        MetadataSettings settings = MetadataSettings.from(new Environment(impatient), _ -> {});
+        MetadataSettings settings = MetadataSettings.from(new Environment(impatient));
         line.identity = (_, wanted) -> IdentityResolver.resolve(settings, wanted);
         // What a hop limit of 1 looks like behind a bridge.
         ec2.command("fault", "api=token,hang=true,times=-1");

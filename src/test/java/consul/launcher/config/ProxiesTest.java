@@ -22,7 +22,9 @@ final class ProxiesTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private Proxies from(Map<String, String> variables) {
-        return Proxies.from(new Environment(variables), problems::add);
+        Settings settings = Settings.read(new Environment(variables));
+        problems.addAll(settings.problems(Settings.Part.PROXY));
+        return settings.ec2Api().proxies();
     }
 
     private Server https(String value) {

@@ -112,7 +112,8 @@ final class SettingsTest {
     @Test
     void countsEmptyVariablesAsUnset() {
         Map<String, String> variables = new TreeMap<>();
-        VariableNames.known().stream()
+        Variables.all().stream()
+                .map(Variable::name)
                 .filter(name ->
                         !name.equals("CONSUL_DISABLE_PERM_MGMT") && !name.equals("CONSUL_ALLOW_PRIVILEGED_PORTS"))
                 .forEach(name -> variables.put(name, ""));
@@ -220,6 +221,10 @@ final class SettingsTest {
     @ValueSource(
             strings = {
                 "AWS_REGION=Ireland",
+                "HTTPS_PROXY=h;https_proxy=ftp://x",
+                "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS=x",
+                "AWS_ENDPOINT_URL_EC2=http://h;AWS_ENDPOINT_URL=x",
+                "CONSUL_SNAPSHOT_URL=file:///b;AWS_ENDPOINT_URL_S3=x",
                 "TAG_KEY=a;TAG_VALUE=b;AWS_REGION=eu-west-1;AWS_DEFAULT_REGION=Ireland",
                 "CONSUL_LAUNCHER_MODE=exec;CONSUL_STOP_TIMEOUT=x",
                 "CONSUL_METADATA=none;AWS_EC2_METADATA_SERVICE_ENDPOINT=x",
@@ -268,7 +273,7 @@ final class SettingsTest {
         assertEquals(List.of(), lines(settings));
     }
 
-    /// E: Docker's --env-file keeps quotes.
+    /// Docker's --env-file keeps quotes.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             "consul" | consul
@@ -338,7 +343,7 @@ final class SettingsTest {
         "http://10.0.0.1, true, https://10.0.0.1:443",
         "https://consul.internal:8501, false, https://consul.internal:8501",
         "https://consul.internal, false, https://consul.internal:443",
-        // E: a reverse proxy's path, as Consul's own client takes it
+        // A reverse proxy's path, as Consul's own client takes it
         "http://consul.internal/path, false, http://consul.internal:80/path",
         "https://consul.internal/one/two/, false, https://consul.internal:443/one/two",
         "http://consul.internal:8500/, false, http://consul.internal:8500",
@@ -406,9 +411,8 @@ final class SettingsTest {
     }
 
     private static List<String> lines(Settings settings) {
-        return Stream.concat(
-                        settings.agent().faults().stream().map(AgentSettings.Fault::problem),
-                        settings.faults().stream().map(Settings.Fault::problem))
+        return Stream.of(Settings.Part.values())
+                .flatMap(part -> settings.problems(part).stream())
                 .map(Problem::line)
                 .toList();
     }

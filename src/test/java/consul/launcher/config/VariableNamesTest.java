@@ -2,15 +2,10 @@ package consul.launcher.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,7 +65,7 @@ class VariableNamesTest {
         assertEquals(List.of(), warnings("TAG_KYE", "TAG_KEY"));
     }
 
-    /// E: as Docker's --env-file keeps them.
+    /// As Docker's --env-file keeps them.
     @ParameterizedTest
     @CsvSource(quoteCharacter = '^', textBlock = """
             CONSUL_DATA_DIR, "/consul/data", true
@@ -104,22 +99,12 @@ class VariableNamesTest {
     }
 
     @Test
-    void areSoughtAmongAllThatTheReadmeLists() throws IOException {
-        // That the page lists those that are read, another test makes sure of.
-        Set<String> listed = new TreeSet<>();
-        for (String line : Files.readAllLines(Path.of("docs/reference.md"))) {
-            if (line.startsWith("| `")) {
-                Pattern.compile("`((CONSUL_|BOOTSTRAP_|TAG_)[A-Z_]+)`")
-                        .matcher(line.substring(0, line.indexOf(" | ")))
-                        .results()
-                        .forEach(match -> listed.add(match.group(1)));
+    void areSoughtAmongAllOfTheLauncherAndOfConsul() {
+        for (Variable<?> variable : Variables.all()) {
+            if (variable.part() != Settings.Part.STARTER && variable.name().matches("(CONSUL|BOOTSTRAP|TAG)_.*")) {
+                areTold(variable.name().toLowerCase(Locale.ROOT), variable.name());
             }
         }
-        Set<String> known = new TreeSet<>(VariableNames.known());
-        // Whose table says "or with `_FILE` behind the name".
-        known.removeIf(name -> name.endsWith("_FILE") && !listed.contains(name));
-
-        assertEquals(listed, known);
     }
 
     private static List<String> warnings(String... names) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Environment;
+import consul.launcher.config.Settings;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
@@ -62,9 +63,11 @@ final class ConsulClientConsulIT {
     }
 
     private static ConsulApiSettings settings(Map<String, String> variables) {
-        return ConsulApiSettings.from(new Environment(variables), problem -> {
+        Settings all = Settings.read(new Environment(variables));
+        all.problems(Settings.Part.CONSUL_API).forEach(problem -> {
             throw new AssertionError(problem.line());
         });
+        return all.consulApi();
     }
 
     private static Map<String, String> http(String address) {

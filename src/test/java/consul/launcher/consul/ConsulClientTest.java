@@ -82,7 +82,7 @@ final class ConsulClientTest {
     }
 
     private static ConsulApiSettings settings(Map<String, String> environment) {
-        return ConsulApiSettings.from(new Environment(environment), _ -> {});
+        return ConsulApiSettings.from(new Environment(environment));
     }
 
     private <T> T got(String body, Function<ConsulClient, ApiAnswer<T>> question) {

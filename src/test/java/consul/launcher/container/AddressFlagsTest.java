@@ -2,9 +2,9 @@ package consul.launcher.container;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Problem;
+import consul.launcher.config.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,10 @@ final class AddressFlagsTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private AddressFlags addresses(Map<String, String> variables) {
+        Settings all = Settings.read(new Environment(variables));
+        all.problems(Settings.Part.CONTAINER).forEach(problems::add);
         return AddressFlags.of(
-                ContainerSettings.from(new Environment(variables), problems::add),
+                all.container(),
                 new NetworkInterfaces(_ -> new CommandRunner.Result(1, "")),
                 problems::add,
                 problems::add);

@@ -6,16 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.bench.ReadmeFigures;
-import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The links between the pages, and the evidence in the comments of docs/guide.md.
+/// The links, commands and figures on the pages of the documentation.
 final class GuidePageTest {
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
@@ -31,9 +28,6 @@ final class GuidePageTest {
     private static final Pattern SCRIPT = Pattern.compile("(?<![\\w/.])(bin/[\\w/-]+(?:\\.py)?)([^`#|;\n]*)");
 
     private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]+");
-    private static final Pattern COMMENT = Pattern.compile("<!--(.*?)-->", Pattern.DOTALL);
-    private static final Pattern TEST = Pattern.compile("\\b([A-Z]\\w+(?:Test|IT))(?:\\.(\\w+))?");
-    private static final Pattern AWS_MEMBER = Pattern.compile("\\bAWS ([\\w.]+)");
 
     @Test
     void linksToPagesAndHeadingsThatExist() throws IOException {
@@ -105,37 +99,5 @@ final class GuidePageTest {
                         .replaceAll("[^\\w\\- ]", "")
                         .replace(' ', '-'))
                 .collect(Collectors.toSet());
-    }
-
-    @Test
-    void namesEvidenceThatExists() throws IOException {
-        String evidence = COMMENT.matcher(Files.readString(Path.of("docs/guide.md")))
-                .results()
-                .map(comment -> comment.group(1))
-                .collect(Collectors.joining("\n"));
-        List<String> missing = new ArrayList<>();
-        Matcher test = TEST.matcher(evidence);
-        int tests = 0;
-        while (test.find()) {
-            tests++;
-            String method = test.group(2) == null ? "class " + test.group(1) : "void " + test.group(2) + "(";
-            if (source(test.group(1)).filter(text -> text.contains(method)).isEmpty()) {
-                missing.add(test.group());
-            }
-        }
-        assertEquals(List.of(), missing);
-        assertTrue(tests > 30, "tests named: " + tests);
-        Set<String> members = new TreeSet<>();
-        AWS_MEMBER.matcher(evidence).results().forEach(member -> members.add(member.group(1)));
-        assertEquals(
-                AwsStatements.ALL.stream().map(AwsStatements::member).collect(Collectors.toCollection(TreeSet::new)),
-                members);
-    }
-
-    private static Optional<String> source(String type) {
-        return tree(Path.of("src/test/java")).stream()
-                .filter(each -> each.endsWith(type + ".java"))
-                .map(Unchecked::read)
-                .findFirst();
     }
 }

@@ -1,7 +1,5 @@
 package consul.launcher.guide;
 
-import static consul.launcher.testkit.Unchecked.read;
-import static consul.launcher.testkit.Unchecked.tree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,22 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// What docs/reference.md shows and lists, held against the launcher.
+/// What docs/reference.md shows of `plan`, compared with the launcher.
 final class ReferenceProcessIT {
 
     private static final Path REFERENCE = Path.of("docs/reference.md");
-
-    private static final Pattern VARIABLE = Pattern.compile("(?:CONSUL|AWS|TAG|BOOTSTRAP|ECS)_[A-Z][A-Z0-9_]*[A-Z0-9]");
-
-    /// Set by the starter script, not by users.
-    private static final Set<String> NOT_TO_BE_SET =
-            Set.of("CONSUL_LAUNCHER_DECISION", "CONSUL_LAUNCHER_INIT", "CONSUL_LAUNCHER_LC_ALL");
 
     @Test
     void planPrintsWhatThePageShows() throws IOException {
@@ -73,33 +62,5 @@ final class ReferenceProcessIT {
         return lines.subList(from, lines.size()).stream()
                 .takeWhile(line -> !line.isEmpty() && !line.equals("```"))
                 .toList();
-    }
-
-    @Test
-    void thePageListsEveryVariableAndNoOther() throws IOException {
-        Set<String> listed = new TreeSet<>();
-        for (String line : Files.readAllLines(REFERENCE)) {
-            if (line.startsWith("| `")) {
-                VARIABLE.matcher(line.substring(0, line.indexOf(" | ", 2)))
-                        .results()
-                        .forEach(found -> listed.add(found.group()));
-            }
-        }
-        Set<String> known = new TreeSet<>();
-        Pattern literal = Pattern.compile("\"(" + VARIABLE.pattern() + ")\"");
-        tree(Path.of("src/main/java")).stream()
-                .filter(Files::isRegularFile)
-                .flatMap(source -> literal.matcher(read(source)).results())
-                .forEach(found -> known.add(found.group(1)));
-        known.removeAll(NOT_TO_BE_SET);
-        assertTrue(known.size() > 30, known::toString);
-        assertEquals(String.join("\n", known), String.join("\n", listed));
-
-        Set<String> inReadme = new TreeSet<>();
-        VARIABLE.matcher(Files.readString(Path.of("README.md")))
-                .results()
-                .forEach(found -> inReadme.add(found.group()));
-        inReadme.removeAll(known);
-        assertEquals(Set.of(), inReadme);
     }
 }

@@ -49,9 +49,8 @@ final class AgentLocatorTest {
     @Test
     void choosesNoAgentWhoseClusterIsReplacedWhereSeveralRun() {
         List<List<String>> two = List.of(List.of("-client=10.0.0.1"), List.of("-client=10.0.0.2"));
-        ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()), _ -> {});
-        ConsulApiSettings given =
-                ConsulApiSettings.from(new Environment(Map.of("CONSUL_HTTP_ADDR", "10.0.0.2:8500")), _ -> {});
+        ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()));
+        ConsulApiSettings given = ConsulApiSettings.from(new Environment(Map.of("CONSUL_HTTP_ADDR", "10.0.0.2:8500")));
 
         assertThrows(LaunchException.class, () -> AgentLocator.onlyApi(none, two));
         assertEquals("http://10.0.0.2:8500", AgentLocator.onlyApi(given, two).toString());

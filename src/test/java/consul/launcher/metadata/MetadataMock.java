@@ -1,9 +1,12 @@
 package consul.launcher.metadata;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.MetadataSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.MockServers;
 import java.io.IOException;
@@ -118,12 +121,12 @@ final class MetadataMock implements AutoCloseable {
             environment.put(variables[i], variables[i + 1]);
         }
         // An endpoint would hide the mode, whose tests read the settings and ask nobody.
-        if (!environment.containsKey(MetadataSettings.ENDPOINT_MODE)) {
+        if (!environment.containsKey(Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE.name())) {
             environment.putIfAbsent(MetadataSettings.ENDPOINT, AwsIsolation.DEAD_END);
         }
-        return MetadataSettings.from(new Environment(environment), problem -> {
-            throw new AssertionError(problem.line());
-        });
+        Settings settings = Settings.read(new Environment(environment));
+        assertEquals(List.of(), settings.problems(Settings.Part.METADATA));
+        return settings.metadata();
     }
 
     static Identity found(IdentityLookup.Result result) {

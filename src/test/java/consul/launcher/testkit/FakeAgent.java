@@ -81,7 +81,7 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     public ConsulClient open() {
-        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(Map.of()), _ -> {});
+        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(Map.of()));
         var address = new ConsulApiSettings.Address.Tcp(false, "127.0.0.1", server.getPort());
         try {
             return new ConsulClient(address, settings, Duration.ofSeconds(30));
@@ -94,7 +94,7 @@ public final class FakeAgent implements AutoCloseable {
     public ConsulClient own(ExpectedNode node) {
         return ConsulClient.own(
                 new ConsulApiSettings.Address.Tcp(false, "127.0.0.1", server.getPort()),
-                ConsulApiSettings.from(new Environment(Map.of()), _ -> {}),
+                ConsulApiSettings.from(new Environment(Map.of())),
                 node,
                 Duration.ofSeconds(30),
                 _ -> {});

@@ -163,7 +163,7 @@ final class AgentWatchTest {
             public Optional<TerminationNotices> notices() {
                 Environment environment = new Environment(
                         Map.of("AWS_METADATA_SERVICE_TIMEOUT", "30", "AWS_EC2_METADATA_SERVICE_ENDPOINT", agent.url()));
-                return Optional.of(new TerminationNotices(MetadataSettings.from(environment, _ -> {})));
+                return Optional.of(new TerminationNotices(MetadataSettings.from(environment)));
             }
 
             @Override

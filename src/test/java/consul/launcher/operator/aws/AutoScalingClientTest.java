@@ -32,7 +32,7 @@ final class AutoScalingClientTest {
 
     private final AwsClient http = new AwsClient(
             new AwsService("Auto Scaling", "2011-01-01", api.endpoint(), "eu-central-1"),
-            Proxies.from(new Environment(Map.of()), _ -> {}),
+            Proxies.from(new Environment(Map.of())),
             new Ec2Credentials("the test", () -> ScriptedEc2.CREDENTIALS),
             Duration.ofSeconds(30),
             BackoffStrategy.retryImmediately());

@@ -3,6 +3,7 @@ package consul.launcher.operator.aws;
 import consul.launcher.config.AgentSettings;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Proxies;
+import consul.launcher.config.Settings;
 import consul.launcher.testkit.ScriptedServer;
 import java.net.URI;
 import java.time.Duration;
@@ -45,7 +46,9 @@ final class ScriptedEc2 extends ScriptedServer {
             Ec2Credentials credentials,
             Duration attemptTimeout,
             BackoffStrategy backoff) {
-        Proxies proxies = Proxies.from(new Environment(variables), problem -> Assertions.fail(problem.line()));
+        Settings all = Settings.read(new Environment(variables));
+        all.problems(Settings.Part.PROXY).forEach(problem -> Assertions.fail(problem.line()));
+        Proxies proxies = all.ec2Api().proxies();
         AwsClient api = new AwsClient(
                 new AwsService("EC2", "2016-11-15", endpoint, "eu-central-1"),
                 proxies,

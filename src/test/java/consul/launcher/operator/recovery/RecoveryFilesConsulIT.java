@@ -146,7 +146,7 @@ final class RecoveryFilesConsulIT {
     }
 
     private static Agents agents() throws IOException {
-        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(Map.of()), _ -> {});
+        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(Map.of()));
         var address = new ConsulApiSettings.Address.Tcp(false, ADDRESS, 8500);
         ConsulClient own = new ConsulClient(address, settings, Eventually.PATIENCE);
         return new ConsulAgents(own, own::at);

@@ -1,0 +1,69 @@
+package consul.launcher.guide;
+
+import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Variable;
+import consul.launcher.config.Variables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+
+/// Generates the tables of variables in docs/reference.md from their declarations, and compares the page with them.
+final class ReferenceTablesTest {
+
+    private static final Path PAGE = Path.of("docs/reference.md");
+    private static final Path GENERATED = Path.of("target/reference.md");
+    private static final String START = "<!-- generated from Variables.java -->\n";
+    private static final String END = "<!-- end of the generated tables -->\n";
+
+    @Test
+    void thePageHasTheTablesOfTheDeclarations() throws IOException {
+        String page = Files.readString(PAGE);
+        String before = page.substring(0, page.indexOf(START));
+        String after = page.substring(page.indexOf(END));
+        String expected = before + START + tables() + "\n" + after;
+        if (!page.equals(expected)) {
+            Files.createDirectories(Path.of("target"));
+            Files.writeString(GENERATED, expected);
+            Assertions.fail(PAGE + " differs from Variables.java. To regenerate it: cp " + GENERATED + " " + PAGE);
+        }
+    }
+
+    private static String tables() {
+        StringBuilder text = new StringBuilder();
+        for (Part part : Variables.all().stream().map(Variable::part).distinct().toList()) {
+            if (part == Part.STARTER) {
+                continue;
+            }
+            text.append("\n### ").append(heading(part));
+            text.append("\n\n| variable | value | meaning | default |\n|---|---|---|---|\n");
+            for (Variable<?> variable : Variables.of(part)) {
+                text.append(row(variable));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String row(Variable<?> variable) {
+        String byDefault = variable.defaultText().isEmpty() ? "" : "`" + variable.defaultText() + "` ";
+        return "| `%s` | %s | %s | %s|\n"
+                .formatted(variable, variable.type().description(), variable.meaning(), byDefault);
+    }
+
+    private static String heading(Part part) {
+        return switch (part) {
+            case CONTAINER -> "Container";
+            case AGENT -> "Agent";
+            case SECRETS -> "Secrets";
+            case METADATA -> "Metadata";
+            case RECOVERY -> "Recovery";
+            case SNAPSHOT -> "Snapshots";
+            case HOOKS -> "Lifecycle hooks";
+            case CONSUL_API -> "The agent's API";
+            case EC2_API -> "AWS APIs";
+            case PROXY -> "Proxies for the AWS APIs";
+            case STARTER -> throw new IllegalArgumentException("the starter's variables are not for users");
+        };
+    }
+}
