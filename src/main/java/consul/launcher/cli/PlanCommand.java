@@ -8,27 +8,32 @@ import consul.launcher.container.SetupStep;
 import consul.launcher.launch.LaunchPlan;
 import consul.launcher.launch.LaunchPlanner;
 import consul.launcher.launch.LauncherContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /// `plan ARGS… [--json]`: prints what `run` would do, with secrets masked, and changes nothing.
-record PlanCommand(LauncherContext context) implements Subcommand {
+record PlanCommand(LauncherContext context) {
 
     private static final String JSON = "--json";
 
+    /// A longer flag doesn't widen its column.
+    private static final int MAX_FLAG_WIDTH = 60;
+
     /// @param words `run`'s arguments; `--json` is the launcher's if it is the first or the last of them
-    @Override
-    public int run(List<String> words) {
-        List<String> arguments = new ArrayList<>(words);
-        boolean json = !arguments.isEmpty()
-                && (arguments.getFirst().equals(JSON) || arguments.getLast().equals(JSON));
-        if (json) {
-            arguments.remove(arguments.getFirst().equals(JSON) ? 0 : arguments.size() - 1);
+    int run(List<String> words) {
+        if (!words.isEmpty() && words.getFirst().equals(JSON)) {
+            return context.print(json(plan(words.subList(1, words.size()))));
         }
-        LaunchPlan plan = new LaunchPlanner(context).plan(arguments);
-        return context.print(json ? json(plan) : text(plan));
+        if (!words.isEmpty() && words.getLast().equals(JSON)) {
+            return context.print(json(plan(words.subList(0, words.size() - 1))));
+        }
+        return context.print(text(plan(words)));
+    }
+
+    /// Problems end this command with the same lines and exit code as `run`.
+    private LaunchPlan plan(List<String> arguments) {
+        return new LaunchPlanner(context).plan(arguments).orThrow();
     }
 
     private static String text(LaunchPlan plan) {
@@ -43,18 +48,7 @@ record PlanCommand(LauncherContext context) implements Subcommand {
                 user     %s
                 mode     %s
                 """.formatted(plan.shownProgram(), user, lower(plan.mode())));
-        List<Flag> flags = SecretMasker.flags(plan.flags());
-        if (!flags.isEmpty()) {
-            int width = flags.stream()
-                    .mapToInt(flag -> LaunchPlan.shown(flag.words()).length())
-                    .filter(length -> length <= 60)
-                    .max()
-                    .orElse(0);
-            String line = "%-" + (width + 4) + "s%s\n";
-            text.append('\n').append(line.formatted("flags ", "from"));
-            flags.forEach(flag -> text.append(line.formatted(
-                    "  " + LaunchPlan.shown(flag.words()) + "  ", flag.origin().describe())));
-        }
+        flagTable(text, SecretMasker.flags(plan.flags()));
         section(
                 text,
                 "before the start",
@@ -62,6 +56,26 @@ record PlanCommand(LauncherContext context) implements Subcommand {
         section(text, "warnings", plan.warnings());
         section(text, "notes", plan.notes());
         return text.toString();
+    }
+
+    private static void flagTable(StringBuilder text, List<Flag> flags) {
+        if (flags.isEmpty()) {
+            return;
+        }
+        int width = 0;
+        for (Flag flag : flags) {
+            int length = LaunchPlan.shown(flag.words()).length();
+            if (length <= MAX_FLAG_WIDTH) {
+                width = Math.max(width, length);
+            }
+        }
+        // A flag has two spaces on each side.
+        String row = "%-" + (width + 4) + "s%s\n";
+        text.append('\n').append(row.formatted("flags ", "from"));
+        for (Flag flag : flags) {
+            String cell = "  " + LaunchPlan.shown(flag.words()) + "  ";
+            text.append(row.formatted(cell, flag.origin().describe()));
+        }
     }
 
     private static void section(StringBuilder text, String title, List<String> lines) {

@@ -83,7 +83,7 @@ final class ReadyCommand implements Callable<Integer> {
         if (all.snapshot().location().isEmpty()) {
             return false;
         }
-        Path data = AgentLocator.dataDirectory(all.container().dataDirectory().value(), context.proc());
+        Path data = AgentLocator.dataDirectory(context);
         return new NewServerMark(data).awaitsRestore(all.snapshot());
     }
 }

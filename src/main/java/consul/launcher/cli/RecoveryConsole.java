@@ -33,8 +33,7 @@ final class RecoveryConsole {
 
     RecoveryConsole(LauncherContext context) {
         this.context = context;
-        this.files = new RecoveryFiles(AgentLocator.dataDirectory(
-                context.settings().container().dataDirectory().value(), context.proc()));
+        this.files = new RecoveryFiles(AgentLocator.dataDirectory(context));
         this.status = new RecoveryStatus(files, context.clock());
     }
 

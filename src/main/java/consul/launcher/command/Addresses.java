@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,13 +30,15 @@ final class Addresses {
     /// Whether a bind address is one that other hosts may reach, or a template that resolves to one. Consul
     /// advertises it then.
     static boolean isReachable(String bind) {
-        return bind.contains("{{")
-                ? !LOOPBACK_OR_ALL
-                        .matcher(EXCLUDED.matcher(bind).replaceAll(""))
-                        .find()
-                : IpAddress.parse(bind)
-                        .filter(address -> !address.isAnyLocalAddress() && !address.isLoopbackAddress())
-                        .isPresent();
+        if (bind.contains("{{")) {
+            String included = EXCLUDED.matcher(bind).replaceAll("");
+            return !LOOPBACK_OR_ALL.matcher(included).find();
+        }
+        Optional<InetAddress> address = IpAddress.parse(bind);
+        if (address.isEmpty()) {
+            return false;
+        }
+        return !address.get().isAnyLocalAddress() && !address.get().isLoopbackAddress();
     }
 
     /// Whether Consul may take it for a bind address; an empty one counts as none.
@@ -48,8 +51,8 @@ final class Addresses {
     /// The literal addresses that an agent advertises or binds, and its instance's.
     static Set<InetAddress> own(ExplicitSettings explicit, Identity identity) {
         List<String> candidates = new ArrayList<>();
-        explicit.value("-advertise", "advertise_addr").ifPresent(candidates::add);
-        explicit.value("-bind", "bind_addr").ifPresent(candidates::add);
+        explicit.value(ConsulOption.ADVERTISE).ifPresent(candidates::add);
+        explicit.value(ConsulOption.BIND).ifPresent(candidates::add);
         identity.address().ifPresent(address -> candidates.add(address.value()));
         Set<InetAddress> own = new HashSet<>();
         for (String candidate : candidates) {
@@ -64,12 +67,16 @@ final class Addresses {
     /// @param entry an address, with or without a port
     /// @param port the one on which the agent gossips
     static boolean isOwn(String entry, Set<InetAddress> own, String port) {
-        Matcher parts = WITH_PORT.matcher(entry.strip());
-        boolean hasPort = parts.matches();
-        return (!hasPort || parts.group(2).equals(port))
-                && IpAddress.parse(hasPort ? parts.group(1) : entry.strip())
-                        .filter(own::contains)
-                        .isPresent();
+        String host = entry.strip();
+        Matcher parts = WITH_PORT.matcher(host);
+        if (parts.matches()) {
+            if (!parts.group(2).equals(port)) {
+                return false;
+            }
+            host = parts.group(1);
+        }
+        Optional<InetAddress> address = IpAddress.parse(host);
+        return address.isPresent() && own.contains(address.get());
     }
 
     /// An IPv6 address in brackets, as Consul 2.0 wants it and earlier versions take it; anything else as it is.

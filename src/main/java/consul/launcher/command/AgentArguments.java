@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 ///
 /// @param words all of them
 /// @param flags those that Consul will read
-/// @param stray which word, counted from 1, is the first that is no flag, so that Consul refuses it. Not the word
-///     itself: it may be a secret that a slip has parted from its flag
+/// @param stray the position, counted from 1, of the first word that is no flag. The word itself isn't kept, since
+///     it may be a secret that a typo has separated from its flag
 /// @param refusal a flag that Consul can't read, and why
 record AgentArguments(List<String> words, List<Parsed> flags, Optional<Integer> stray, Optional<String> refusal) {
 
@@ -62,9 +62,13 @@ record AgentArguments(List<String> words, List<Parsed> flags, Optional<Integer> 
     /// Whether a flag without `=` takes no value. One that no known Consul has takes the next word unless that looks
     /// like a flag: taking it for a boolean is the smaller mistake, since what follows is still read.
     private static boolean isAlone(String name, List<String> next) {
-        return FlagNames.BOOLEAN.contains(name)
-                || (!FlagNames.VALUED.contains(name)
-                        && (next.isEmpty() || next.getFirst().startsWith("-")));
+        if (FlagNames.BOOLEAN.contains(name)) {
+            return true;
+        }
+        if (FlagNames.VALUED.contains(name)) {
+            return false;
+        }
+        return next.isEmpty() || next.getFirst().startsWith("-");
     }
 
     /// The flag's value; the last one counts, as in Consul.
@@ -85,6 +89,15 @@ record AgentArguments(List<String> words, List<Parsed> flags, Optional<Integer> 
                 || all("h", "help").findAny().isPresent();
     }
 
+    /// The format of all configuration files; empty if each file's name decides.
+    String configFormat() {
+        return last("config-format").orElse("");
+    }
+
+    boolean hasValidConfigFormat() {
+        return List.of("", "hcl", "json").contains(configFormat());
+    }
+
     /// Whether the agent is one for development, which keeps nothing.
     boolean isDev() {
         return last("dev").flatMap(Booleans::ofGo).orElse(false);
@@ -93,9 +106,14 @@ record AgentArguments(List<String> words, List<Parsed> flags, Optional<Integer> 
     /// Every word, in order, those of one flag together.
     List<Flag> asFlags() {
         List<Flag> all = new ArrayList<>();
-        flags.forEach(flag -> all.add(new Flag(flag.words(), Origin.argument())));
-        int read = flags.stream().mapToInt(flag -> flag.words().size()).sum();
-        words.subList(read, words.size()).forEach(word -> all.add(Flag.of(Origin.argument(), word)));
+        int read = 0;
+        for (Parsed flag : flags) {
+            all.add(new Flag(flag.words(), Origin.argument()));
+            read += flag.words().size();
+        }
+        for (String word : words.subList(read, words.size())) {
+            all.add(Flag.of(Origin.argument(), word));
+        }
         return all;
     }
 }

@@ -28,12 +28,9 @@ public final class ApiAddress {
     }
 
     private static Optional<Address> address(ExplicitSettings settings, String key, boolean https, int port) {
-        String listening = settings.find(key)
-                .or(() -> settings.find("-client", "client_addr"))
-                .map(Setting::value)
-                .orElse(LOOPBACK)
-                .strip();
-        // Consul listens nowhere where the one for all is empty.
+        String clientAddress = settings.value(ConsulOption.CLIENT).orElse(LOOPBACK);
+        String listening = settings.value(key).orElse(clientAddress).strip();
+        // With an empty address Consul doesn't listen, and only Consul can resolve a template.
         if (listening.isEmpty() || listening.contains("{{")) {
             return Optional.empty();
         }
@@ -51,9 +48,7 @@ public final class ApiAddress {
 
     /// A number that Consul refuses counts as none: there is nothing to find.
     private static int port(Optional<Setting> setting, int otherwise) {
-        return setting.map(given -> given.value().strip())
-                .filter(port -> port.matches("-?[0-9]{1,9}"))
-                .map(Integer::valueOf)
-                .orElse(otherwise);
+        String port = setting.map(Setting::value).orElse("").strip();
+        return port.matches("-?[0-9]{1,9}") ? Integer.parseInt(port) : otherwise;
     }
 }

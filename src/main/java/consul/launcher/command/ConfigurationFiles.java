@@ -1,5 +1,6 @@
 package consul.launcher.command;
 
+import consul.launcher.command.ConfigurationText.Format;
 import consul.launcher.command.ExplicitSettings.Setting;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.DirectoryListing;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Reads configuration files as Consul does: the files of a directory by name, and of what two files set the later.
+/// Reads configuration files as Consul does: a directory's files in the order of their names; a later file wins.
 /// What can't be read is left to Consul.
 final class ConfigurationFiles {
 
@@ -34,36 +35,29 @@ final class ConfigurationFiles {
     private final Map<String, Setting> settings = new HashMap<>();
     private final List<Path> files = new ArrayList<>();
     private final List<Setting> retryJoin = new ArrayList<>();
-    private final List<String> unreadable;
+    private final List<String> unreadable = new ArrayList<>();
 
-    /// @param own the launcher's configuration directory, if the agent gets it
-    /// @param localJson what its `local.json` will hold; empty if it stays as it is
-    /// @param format `hcl` or `json` for every file, whatever its name; or empty
-    /// @param unreadable gets a sentence for each file that could not be read
-    ConfigurationFiles(Optional<Path> own, Optional<String> localJson, String format, List<String> unreadable) {
+    private ConfigurationFiles(Optional<Path> own, Optional<String> localJson, String format) {
         this.own = own.map(ConfigurationFiles::normal);
         this.localJson = localJson;
         this.format = format;
-        this.unreadable = unreadable;
     }
 
-    /// By their paths.
-    Map<String, Setting> settings() {
-        return settings;
-    }
-
-    /// The entries of `retry_join` in all files: Consul concatenates lists.
-    List<Setting> retryJoin() {
-        return retryJoin;
-    }
-
-    /// The files themselves, in the order in which Consul reads them.
-    List<Path> files() {
-        return files;
+    /// Reads the launcher's directory, then what the arguments name. Reads nothing if Consul won't either.
+    ///
+    /// @param own the launcher's configuration directory, if the agent gets it
+    /// @param localJson what its `local.json` will hold; empty if it stays as it is
+    static SettingsLayer read(AgentArguments arguments, Optional<Path> own, Optional<String> localJson) {
+        var reader = new ConfigurationFiles(own, localJson, arguments.configFormat());
+        if (!arguments.asksForHelp() && arguments.hasValidConfigFormat()) {
+            own.ifPresent(reader::readDirectory);
+            arguments.all("config-file", "config-dir").forEach(reader::readGiven);
+        }
+        return new SettingsLayer(reader.settings, reader.retryJoin, reader.files, reader.unreadable);
     }
 
     /// A `-config-file` or `-config-dir`; Consul takes either for both.
-    void readGiven(String name) {
+    private void readGiven(String name) {
         try {
             Path path = Path.of(name);
             if (name.isEmpty()) {
@@ -78,7 +72,7 @@ final class ConfigurationFiles {
         }
     }
 
-    void readDirectory(Path directory) {
+    private void readDirectory(Path directory) {
         TreeSet<String> names = new TreeSet<>();
         try {
             DirectoryListing.of(directory)
@@ -93,7 +87,7 @@ final class ConfigurationFiles {
             names.add(ContainerSettings.LOCAL_CONFIG_FILE);
         }
         if (isOwn(directory)) {
-            // Of an earlier start; this one writes them anew, or removes them.
+            // An earlier start wrote this file. This start replaces or removes it.
             names.remove(SecretSettings.FILE);
         }
         for (String name : names) {
@@ -102,7 +96,7 @@ final class ConfigurationFiles {
                 readText(localJson.get(), name, "CONSUL_LOCAL_CONFIG");
             } else if (!Files.isDirectory(file)) {
                 try {
-                    // Of a link in a directory the target's name decides, of one that an argument names its own.
+                    // For a link in a directory, Consul takes the format from the name of its target.
                     readFile(file, file.toRealPath().toString(), file.toString());
                 } catch (IOException e) {
                     skip(file.toString(), reason(e));
@@ -145,15 +139,15 @@ final class ConfigurationFiles {
         }
         try {
             boolean hcl = format.isEmpty() ? name.endsWith(".hcl") : format.equals("hcl");
-            List<String> joins = new ArrayList<>();
-            ConfigurationText.read(text, hcl, joins).forEach((key, value) -> {
+            ConfigurationText parsed = ConfigurationText.read(text, hcl ? Format.HCL : Format.JSON);
+            parsed.values().forEach((key, value) -> {
                 if (value.isEmpty() && !key.startsWith("node_meta.")) {
-                    settings.remove(key); // as good as none
+                    settings.remove(key); // An empty value unsets the key.
                 } else {
                     settings.put(key, new Setting(value, key + " in " + source));
                 }
             });
-            joins.forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in " + source)));
+            parsed.retryJoin().forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in " + source)));
         } catch (ParseException e) {
             skip(source, String.valueOf(e.getMessage()));
         }

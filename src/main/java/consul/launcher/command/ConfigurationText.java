@@ -14,45 +14,50 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// A text of Consul's configuration, in JSON or HCL, read into its values by their paths: `ports.http` is `8500`. Of
-/// a list the last value stands for all, since it only matters whether there is one.
-public final class ConfigurationText {
+/// A text of Consul's configuration, parsed.
+///
+/// @param values by their paths: `ports.http` is `8500`. A list has its last value, which shows that it isn't empty
+/// @param retryJoin every entry of the list `retry_join`
+public record ConfigurationText(Map<String, String> values, List<String> retryJoin) {
 
-    private ConfigurationText() {}
-
-    /// What is wrong with the text of `CONSUL_LOCAL_CONFIG`, in the format in which Consul will read `local.json`:
-    /// JSON, unless `-config-format=hcl` is given (rule 9).
-    ///
-    /// @param flags the command's
-    /// @param isAgent if not, the command may start an agent of its own with any format, so HCL is taken too
-    public static Optional<Problem> check(String text, List<String> flags, boolean isAgent) {
-        String format = AgentArguments.parse(flags).last("config-format").orElse("");
-        boolean anyFormat = !isAgent && format.isEmpty() && !text.stripLeading().startsWith("{");
-        return check(text, format.equals("hcl"))
-                .filter(_ -> !anyFormat || check(text, true).isPresent());
+    enum Format {
+        JSON,
+        HCL
     }
 
-    private static Optional<Problem> check(String text, boolean hcl) {
+    /// Checks `CONSUL_LOCAL_CONFIG` as an agent with these flags reads it: as JSON, unless `-config-format=hcl`.
+    public static Optional<Problem> checkForAgent(String text, List<String> flags) {
+        boolean hcl = AgentArguments.parse(flags).configFormat().equals("hcl");
+        return check(text, hcl ? Format.HCL : Format.JSON);
+    }
+
+    /// Checks it for another command. That may start an agent with any format, so HCL is accepted too.
+    public static Optional<Problem> checkForOtherCommand(String text, List<String> flags) {
+        boolean anyFormat = AgentArguments.parse(flags).configFormat().isEmpty();
+        boolean looksLikeJson = text.stripLeading().startsWith("{");
+        if (anyFormat && !looksLikeJson && check(text, Format.HCL).isEmpty()) {
+            return Optional.empty();
+        }
+        return checkForAgent(text, flags);
+    }
+
+    private static Optional<Problem> check(String text, Format format) {
         if (text.indexOf(Environment.UNREADABLE) >= 0) {
             return Optional.of(Environment.notUtf8("CONSUL_LOCAL_CONFIG"));
         }
         try {
-            read(text, hcl);
+            read(text, format);
             return Optional.empty();
         } catch (ParseException e) {
-            return Optional.of(new Problem(
-                    "CONSUL_LOCAL_CONFIG is not valid " + (hcl ? "HCL: " : "JSON: ") + e.getMessage(),
-                    hcl ? "correct it" : "give one JSON object"));
+            String remedy = format == Format.HCL ? "correct it" : "give one JSON object";
+            return Optional.of(
+                    new Problem("CONSUL_LOCAL_CONFIG is not valid " + format + ": " + e.getMessage(), remedy));
         }
     }
 
     /// @throws ParseException with a message such as `line 3, column 7: expected a key`, which quotes nothing
-    static Map<String, String> read(String text, boolean hcl) throws ParseException {
-        return read(text, hcl, new ArrayList<>());
-    }
-
-    /// @param retryJoin gets every entry of the list `retry_join`
-    static Map<String, String> read(String text, boolean hcl, List<String> retryJoin) throws ParseException {
+    static ConfigurationText read(String text, Format format) throws ParseException {
+        List<String> retryJoin = new ArrayList<>();
         Map<String, String> values = new HashMap<>();
         BiConsumer<String, String> collector = (path, value) -> {
             values.put(path, value);
@@ -60,12 +65,12 @@ public final class ConfigurationText {
                 retryJoin.add(value);
             }
         };
-        if (hcl) {
+        if (format == Format.HCL) {
             HclReader.read(text, collector);
         } else {
             readJson(text, collector);
         }
-        return values;
+        return new ConfigurationText(values, retryJoin);
     }
 
     private static void readJson(String text, BiConsumer<String, String> values) throws ParseException {
@@ -93,5 +98,15 @@ public final class ConfigurationText {
     static String path(String parent, String key) {
         String name = parent.equals("node_meta") ? key : key.toLowerCase(Locale.ROOT);
         return parent.isEmpty() ? name : parent + "." + name;
+    }
+
+    /// Reads a whole number as JSON and HCL write one: also `3.0`, `3e0`, `0x3` and, as Go has it, `03`.
+    static Optional<Integer> wholeNumber(String text) {
+        try {
+            double value = text.matches("-?0[0-9xX].*") ? Integer.decode(text) : Double.parseDouble(text);
+            return value == (int) value ? Optional.of((int) value) : Optional.empty();
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
     }
 }

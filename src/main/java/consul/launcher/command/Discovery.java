@@ -2,12 +2,10 @@ package consul.launcher.command;
 
 import consul.launcher.command.ExplicitSettings.Setting;
 import consul.launcher.config.AgentSettings;
-import consul.launcher.config.Booleans;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// How an agent finds its cluster, whether the launcher's variables or Consul's own settings say so.
 ///
@@ -21,39 +19,40 @@ public record Discovery(Map<String, String> implied, boolean searchesByTag, bool
     /// Of a command that joins nothing.
     public static final Discovery NONE = new Discovery(Map.of(), false, false, false);
 
-    /// @param variables those that become flags of this agent
-    /// @param launcherTag `TAG_KEY` and `TAG_VALUE`
+    /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
-            ExplicitSettings explicit,
-            AgentSettings variables,
-            Optional<AgentSettings.Tag> launcherTag,
-            Diagnostics diagnostics) {
+            AgentDefinition agent, Optional<AgentSettings.Tag> launcherTag, Diagnostics diagnostics) {
+        if (!agent.isClusterMember()) {
+            return NONE;
+        }
+        ExplicitSettings explicit = agent.explicit();
         Map<String, String> implied = new TreeMap<>();
-        explicit.value("-bootstrap-expect", "bootstrap_expect")
-                .flatMap(ServerFlags::wholeNumber)
-                .filter(count -> count > 0)
-                .ifPresent(count -> implied.put(AgentSettings.BOOTSTRAP_EXPECT, count.toString()));
+        int servers = explicit.expectedServers().orElse(0);
+        if (servers > 0) {
+            implied.put(AgentSettings.BOOTSTRAP_EXPECT, Integer.toString(servers));
+        }
 
-        List<Setting> searches = entries(explicit, variables).stream()
+        List<Setting> searches = entries(explicit, agent.variables()).stream()
                 .filter(entry -> JoinString.parse(entry.value()).searchesEc2())
                 .toList();
         boolean searchesByTag;
         if (launcherTag.isPresent()) {
-            boolean isDerived = variables.tag().isPresent()
-                    && explicit.insteadOf(AgentSettings.TAG_KEY).isEmpty();
-            searchesByTag = isDerived
+            searchesByTag = agent.joinsByTag()
                     || searches.stream().anyMatch(search -> tagOf(search).equals(launcherTag));
         } else {
             implied.putAll(tagVariables(searches, diagnostics));
             searchesByTag = implied.containsKey(AgentSettings.TAG_KEY);
         }
-        boolean guardsApi = Stream.of("acl.enabled", "auto_encrypt.tls", "auto_config.enabled")
-                .anyMatch(key -> explicit.value(key).flatMap(Booleans::ofGo).orElse(false));
-        return new Discovery(implied, searchesByTag, hasOwnPace(explicit), guardsApi);
+        boolean hasOwnPace = explicit.has(ConsulOption.RETRY_INTERVAL) || explicit.has(ConsulOption.RETRY_MAX);
+        boolean guardsApi = isOn(explicit, "acl.enabled")
+                || isOn(explicit, "auto_encrypt.tls")
+                || isOn(explicit, "auto_config.enabled");
+        return new Discovery(implied, searchesByTag, hasOwnPace, guardsApi);
     }
 
-    static boolean hasOwnPace(ExplicitSettings explicit) {
-        return explicit.has("-retry-interval", "retry_interval", "-retry-max", "retry_max");
+    private static boolean isOn(ExplicitSettings explicit, String key) {
+        Optional<Setting> given = explicit.find(key);
+        return given.isPresent() && given.get().isTrue();
     }
 
     /// What the user tells Consul to join.

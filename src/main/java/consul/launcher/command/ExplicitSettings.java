@@ -2,16 +2,10 @@ package consul.launcher.command;
 
 import consul.launcher.config.AgentSettings;
 import consul.launcher.config.Booleans;
-import consul.launcher.config.Problem;
 import java.nio.file.Path;
-import java.text.ParseException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// What the user sets for an agent explicitly, by the rank that Consul gives it: `-hcl` arguments, other arguments,
 /// the flags in `CONSUL_CLIENT` and `CONSUL_BIND`, configuration files.
@@ -21,29 +15,23 @@ public final class ExplicitSettings {
     ///
     /// @param value as written; may be secret, so messages show `by` instead
     /// @param by `the argument -node`, `node_name in /consul/config/a.json`
-    record Setting(String value, String by) {}
+    record Setting(String value, String by) {
+
+        boolean isTrue() {
+            return Booleans.ofGo(value).orElse(false);
+        }
+    }
 
     private final AgentArguments arguments;
     private final List<Flag> addressFlags;
 
-    /// Settings by name, `-node` or `node_name`; strongest first.
-    private final List<Map<String, Setting>> ranks = new ArrayList<>();
+    /// Strongest first.
+    private final List<SettingsLayer> layers;
 
-    private final List<Path> files = new ArrayList<>();
-    private final List<String> unreadable = new ArrayList<>();
-    private final List<Setting> retryJoin = new ArrayList<>();
-
-    private ExplicitSettings(AgentArguments arguments, List<Flag> addressFlags) {
+    private ExplicitSettings(AgentArguments arguments, List<Flag> addressFlags, List<SettingsLayer> layers) {
         this.arguments = arguments;
         this.addressFlags = List.copyOf(addressFlags);
-        ranks.add(fragments());
-        ranks.add(flags(arguments, "the argument ", ""));
-        for (Flag flag : this.addressFlags.reversed()) {
-            ranks.add(flags(
-                    AgentArguments.parse(flag.words()),
-                    "",
-                    " in " + flag.origin().detail()));
-        }
+        this.layers = List.copyOf(layers);
     }
 
     /// Reads everything that an agent will be given.
@@ -51,45 +39,45 @@ public final class ExplicitSettings {
     /// @param arguments what follows `agent`
     /// @param addressFlags the flags of `CONSUL_BIND`, then those of `CONSUL_CLIENT`, where set
     /// @param directory the launcher's configuration directory; need not exist
-    /// @param localJson what its `local.json` will hold, nothing if it will be removed; empty if it stays as it is
-    /// @param problems what Consul is sure to refuse
+    /// @param localJson the text that its `local.json` will hold, `""` if it will be removed; absent if it stays
     public static ExplicitSettings read(
-            List<String> arguments,
-            List<Flag> addressFlags,
-            Path directory,
-            Optional<String> localJson,
-            Consumer<Problem> problems) {
-        ExplicitSettings settings = new ExplicitSettings(AgentArguments.parse(arguments), addressFlags);
-        settings.readFiles(Optional.of(directory), localJson, problems);
-        return settings;
+            List<String> arguments, List<Flag> addressFlags, Path directory, Optional<String> localJson) {
+        AgentArguments parsed = AgentArguments.parse(arguments);
+        List<SettingsLayer> layers = commandLine(parsed, addressFlags);
+        layers.add(ConfigurationFiles.read(parsed, Optional.of(directory), localJson));
+        return new ExplicitSettings(parsed, addressFlags, layers);
     }
 
     /// Reads what an agent's own arguments say, with the files that they name.
     ///
     /// @param arguments what follows `agent`
     public static ExplicitSettings of(List<String> arguments) {
-        ExplicitSettings settings = ofArgumentsAlone(arguments);
-        settings.readFiles(Optional.empty(), Optional.empty(), _ -> {});
-        return settings;
+        AgentArguments parsed = AgentArguments.parse(arguments);
+        List<SettingsLayer> layers = commandLine(parsed, List.of());
+        layers.add(ConfigurationFiles.read(parsed, Optional.empty(), Optional.empty()));
+        return new ExplicitSettings(parsed, List.of(), layers);
     }
 
-    /// Reads no file.
-    public static ExplicitSettings ofArgumentsAlone(List<String> arguments) {
-        return new ExplicitSettings(AgentArguments.parse(arguments), List.of());
+    private static List<SettingsLayer> commandLine(AgentArguments arguments, List<Flag> addressFlags) {
+        List<SettingsLayer> layers = new ArrayList<>();
+        layers.add(SettingsLayer.ofHclArguments(arguments));
+        layers.add(SettingsLayer.ofArguments(arguments));
+        for (Flag variable : addressFlags.reversed()) {
+            layers.add(SettingsLayer.ofVariable(variable));
+        }
+        return layers;
     }
 
     /// Where an agent with these arguments keeps its data; empty if nothing says so, as with `-dev`. Reads files only
     /// where no argument decides.
     public static Optional<Path> dataDirectory(List<String> arguments) {
-        return ofArgumentsAlone(arguments)
-                .dataDirectory()
-                .or(() -> of(arguments).dataDirectory())
-                .filter(directory -> !directory.toString().isEmpty());
-    }
-
-    /// An empty path where the user sets an empty text.
-    public Optional<Path> dataDirectory() {
-        return value("-data-dir", "data_dir").map(Path::of);
+        AgentArguments parsed = AgentArguments.parse(arguments);
+        var settings = new ExplicitSettings(parsed, List.of(), commandLine(parsed, List.of()));
+        if (!settings.has("-data-dir", "data_dir")) {
+            settings = of(arguments);
+        }
+        String directory = settings.value("-data-dir", "data_dir").orElse("");
+        return directory.isEmpty() ? Optional.empty() : Optional.of(Path.of(directory));
     }
 
     /// A flag with one value, or any of the configuration keys that mean the same. An empty argument counts, because
@@ -97,14 +85,23 @@ public final class ExplicitSettings {
     ///
     /// @param names such as `-node` and `node_name`
     Optional<Setting> find(String... names) {
-        for (Map<String, Setting> rank : ranks) {
+        for (SettingsLayer layer : layers) {
             for (String name : names) {
-                if (rank.containsKey(name)) {
-                    return Optional.of(rank.get(name));
+                Setting setting = layer.settings().get(name);
+                if (setting != null) {
+                    return Optional.of(setting);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    Optional<Setting> find(ConsulOption option) {
+        return find(option.names().toArray(String[]::new));
+    }
+
+    Optional<String> value(ConsulOption option) {
+        return find(option).map(Setting::value);
     }
 
     /// The value alone, as [#find] finds it.
@@ -117,29 +114,35 @@ public final class ExplicitSettings {
         return find(names).isPresent();
     }
 
-    /// Whether the agent is told of others to join, here or by the launcher's variables.
-    boolean joins(AgentSettings variables) {
-        return Stream.of(AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE, AgentSettings.RETRY_JOIN)
-                        .anyMatch(variables::isSet)
-                || has("-retry-join", "retry_join", "-join", "start_join", "auto_config.server_addresses");
+    boolean has(ConsulOption option) {
+        return find(option).isPresent();
+    }
+
+    /// `-bootstrap`, if it is turned on.
+    Optional<Setting> bootstrap() {
+        return find(ConsulOption.BOOTSTRAP).filter(Setting::isTrue);
+    }
+
+    /// The value of `-bootstrap-expect`; empty if it isn't set or is no number of servers.
+    Optional<Integer> expectedServers() {
+        String text = value(ConsulOption.BOOTSTRAP_EXPECT).orElse("");
+        return ConfigurationText.wholeNumber(text).filter(count -> count >= 0);
     }
 
     /// Every `-retry-join`, and every entry of `retry_join`.
     List<Setting> retryJoin() {
-        return retryJoin;
+        return layers.stream().flatMap(layer -> layer.retryJoin().stream()).toList();
     }
 
     /// What is set in the place of one of the launcher's variables, which then has no effect.
     Optional<Setting> insteadOf(String variable) {
         return switch (variable) {
-            case AgentSettings.SERVER -> find("-server", "server");
-            case AgentSettings.UI -> find("-ui", "-ui-dir", "ui", "ui_config.enabled", "ui_dir", "ui_config.dir");
+            case AgentSettings.SERVER -> find(ConsulOption.SERVER);
+            case AgentSettings.UI -> find(ConsulOption.UI);
             case AgentSettings.BOOTSTRAP_EXPECT ->
-                find("-bootstrap-expect", "bootstrap_expect")
-                        .or(() -> find("-bootstrap", "bootstrap")
-                                .filter(alone -> Booleans.ofGo(alone.value()).orElse(false)));
+                find(ConsulOption.BOOTSTRAP_EXPECT).or(this::bootstrap);
             case AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE, AgentSettings.RETRY_JOIN, AgentSettings.REGION ->
-                find("-retry-join", "retry_join");
+                find(ConsulOption.RETRY_JOIN);
             default -> Optional.empty();
         };
     }
@@ -157,12 +160,12 @@ public final class ExplicitSettings {
 
     /// The configuration files that Consul will read, without those that the launcher writes for this start.
     public List<Path> files() {
-        return files;
+        return layers.stream().flatMap(layer -> layer.files().stream()).toList();
     }
 
-    /// Whether all of it could be read. If not, what could not may set anything.
+    /// Whether all of it could be read. A part that could not be read may set any option.
     boolean isComplete() {
-        return unreadable.isEmpty();
+        return unreadable().isEmpty();
     }
 
     AgentArguments arguments() {
@@ -175,53 +178,6 @@ public final class ExplicitSettings {
 
     /// What could not be read, and why. It may set anything, and Consul decides about it.
     List<String> unreadable() {
-        return unreadable;
-    }
-
-    private Map<String, Setting> fragments() {
-        Map<String, Setting> settings = new HashMap<>();
-        for (String fragment : arguments.all("hcl").toList()) {
-            try {
-                List<String> joins = new ArrayList<>();
-                ConfigurationText.read(fragment, true, joins)
-                        .forEach((key, value) -> settings.put(key, new Setting(value, key + " in -hcl")));
-                joins.forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in -hcl")));
-            } catch (ParseException e) {
-                unreadable.add("an -hcl argument could not be read: " + e.getMessage());
-            }
-        }
-        return settings;
-    }
-
-    private Map<String, Setting> flags(AgentArguments arguments, String before, String behind) {
-        Map<String, Setting> flags = new HashMap<>();
-        for (AgentArguments.Parsed flag : arguments.flags()) {
-            Setting setting = new Setting(flag.value(), before + "-" + flag.name() + behind);
-            flags.put("-" + flag.name(), setting);
-            if (flag.name().equals("retry-join")) {
-                retryJoin.add(setting);
-            }
-            if (flag.name().equals("node-meta")) {
-                flags.put("node_meta." + flag.value().replaceFirst("(?s):.*", ""), setting);
-            }
-        }
-        return flags;
-    }
-
-    private void readFiles(Optional<Path> directory, Optional<String> localJson, Consumer<Problem> problems) {
-        String format = arguments.last("config-format").orElse("");
-        if (arguments.asksForHelp()) {
-            return;
-        }
-        if (!List.of("", "hcl", "json").contains(format)) {
-            problems.accept(new Problem("-config-format is '" + format + "'", "give hcl or json"));
-            return;
-        }
-        ConfigurationFiles files = new ConfigurationFiles(directory, localJson, format, unreadable);
-        directory.ifPresent(files::readDirectory);
-        arguments.all("config-file", "config-dir").forEach(files::readGiven);
-        ranks.add(files.settings());
-        retryJoin.addAll(files.retryJoin());
-        this.files.addAll(files.files());
+        return layers.stream().flatMap(layer -> layer.unreadable().stream()).toList();
     }
 }

@@ -11,6 +11,11 @@ public record Flag(List<String> words, Origin origin) {
         words = List.copyOf(words);
     }
 
+    /// The words of all these flags, as a command line has them.
+    public static List<String> wordsOf(List<Flag> flags) {
+        return flags.stream().flatMap(flag -> flag.words().stream()).toList();
+    }
+
     static Flag of(Origin origin, String... words) {
         return new Flag(List.of(words), origin);
     }

@@ -6,82 +6,81 @@ import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Derives `-retry-join` and `-retry-interval`.
-final class JoinFlags {
+///
+/// @param advertised the agent's address or a template for it; empty if Consul chooses one
+/// @param foundServers the addresses that the launcher found by the tag in Consul's place
+record JoinFlags(
+        AgentDefinition agent,
+        Identity identity,
+        String advertised,
+        List<String> foundServers,
+        Diagnostics diagnostics) {
+
+    List<Flag> byTag() {
+        if (agent.variables().tag().isEmpty()) {
+            return List.of();
+        }
+        AgentSettings.Tag tag = agent.variables().tag().get();
+        warnOfWildcards(tag);
+        warnOfTaskAddress();
+        boolean isIpv6 = advertised.contains(":") && !advertised.contains("{{");
+        String search = JoinString.of(tag, isIpv6 ? "public_v6" : "private_v4");
+        String source = "TAG_KEY and TAG_VALUE";
+        Optional<Sourced<String>> region = agent.variables().region().or(identity::region);
+        if (region.isPresent()) {
+            search += " region=" + JoinString.quoted(region.get().value());
+            source += ", region by " + region.get().origin().describe();
+        } else {
+            diagnostics.note("the -retry-join by tag names no region: Consul asks the metadata service for it");
+        }
+        return List.of(Flag.of(Origin.variable(source), "-retry-join", search));
+    }
+
+    List<Flag> byList() {
+        return join(agent.variables().retryJoin(), Origin.variable(AgentSettings.RETRY_JOIN));
+    }
+
+    List<Flag> byFoundServers() {
+        return join(foundServers, Origin.metadata("EC2 API, by the servers' tag"));
+    }
 
     /// Consul waits 30 s after a failed join. An address can be tried much more often, unlike a cloud's API.
-    private static final String QUICK_RETRY = "-retry-interval=2s";
-
-    private final AgentSettings settings;
-    private final ExplicitSettings explicit;
-    private final Identity identity;
-    private final Diagnostics diagnostics;
-    private final List<Flag> flags = new ArrayList<>();
-
-    JoinFlags(AgentSettings settings, ExplicitSettings explicit, Identity identity, Diagnostics diagnostics) {
-        this.settings = settings;
-        this.explicit = explicit;
-        this.identity = identity;
-        this.diagnostics = diagnostics;
+    List<Flag> retryInterval() {
+        if (!joinsAddressesOnly()) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.byDefault("a join by address is retried soon"), "-retry-interval=2s"));
     }
 
-    /// @param advertised the agent's address or a template for it; empty if Consul chooses one
-    /// @param foundServers the addresses that the launcher found by the tag in Consul's place
-    List<Flag> derive(AgentRole role, String advertised, List<String> foundServers) {
-        Optional<Setting> given = explicit.insteadOf(AgentSettings.RETRY_JOIN);
-        if (given.isPresent()) {
-            noteUnusedVariables(given.get());
-        } else {
-            settings.tag().ifPresent(tag -> joinByTag(tag, advertised));
-            warnOfTaskAddress(role, advertised);
-            join(settings.retryJoin(), Origin.variable(AgentSettings.RETRY_JOIN));
-        }
-        join(foundServers, Origin.metadata("EC2 API, by the servers' tag"));
-        if (explicit.isComplete() && !Discovery.hasOwnPace(explicit) && joinsAddressesOnly()) {
-            flags.add(Flag.of(Origin.byDefault("a join by address is retried soon"), QUICK_RETRY));
-        }
-        return flags;
+    /// The note for an overridden tag; none if it isn't set.
+    List<String> unusedTag() {
+        AgentSettings variables = agent.variables();
+        boolean isSet = variables.isSet(AgentSettings.TAG_KEY) || variables.isSet(AgentSettings.TAG_VALUE);
+        return isSet ? List.of("-retry-join by TAG_KEY and TAG_VALUE not passed") : List.of();
     }
 
-    private void noteUnusedVariables(Setting given) {
-        if (settings.isSet(AgentSettings.TAG_KEY) || settings.isSet(AgentSettings.TAG_VALUE)) {
-            diagnostics.note("-retry-join by TAG_KEY and TAG_VALUE not passed: " + given.by());
-        }
-        if (settings.isSet(AgentSettings.RETRY_JOIN)) {
-            diagnostics.note("-retry-join by CONSUL_RETRY_JOIN not passed: " + given.by());
-        }
+    /// The note for an overridden `CONSUL_RETRY_JOIN`; none if it isn't set.
+    List<String> unusedList() {
+        boolean isSet = agent.variables().isSet(AgentSettings.RETRY_JOIN);
+        return isSet ? List.of("-retry-join by CONSUL_RETRY_JOIN not passed") : List.of();
     }
 
-    private void joinByTag(AgentSettings.Tag tag, String advertised) {
+    private void warnOfWildcards(AgentSettings.Tag tag) {
         if (tag.value().contains("*") || tag.value().contains("?")) {
             diagnostics.warn(
                     "* and ? in TAG_VALUE are no wildcards, so only instances with exactly that value are joined: for a"
                             + " pattern, add a provider=aws string to " + AgentSettings.RETRY_JOIN);
         }
-        boolean isIpv6 = advertised.contains(":") && !advertised.contains("{{");
-        String value = JoinString.of(tag, isIpv6 ? "public_v6" : "private_v4");
-        String variables = "TAG_KEY and TAG_VALUE";
-        Optional<Sourced<String>> region = settings.region().or(identity::region);
-        if (region.isPresent()) {
-            value += " region=" + JoinString.quoted(region.get().value());
-            variables += ", region by " + region.get().origin().describe();
-        } else {
-            diagnostics.note("the -retry-join by tag names no region: Consul asks the metadata service for it");
-        }
-        flags.add(Flag.of(Origin.variable(variables), "-retry-join", value));
     }
 
-    private void warnOfTaskAddress(AgentRole role, String advertised) {
-        boolean joinsByTagOnly =
-                settings.tag().isPresent() && settings.retryJoin().isEmpty();
+    private void warnOfTaskAddress() {
         boolean hasTaskAddress = identity.networkMode() == NetworkMode.AWSVPC && !advertised.contains(":");
-        if (role == AgentRole.SERVER && joinsByTagOnly && hasTaskAddress) {
+        if (agent.isServer() && agent.joinsByTagOnly() && hasTaskAddress) {
             diagnostics.warn(
                     "in awsvpc mode a server has an address of its own, and TAG_KEY and TAG_VALUE lead others to"
                             + " its instance's: use host mode, or a name that leads to the servers in "
@@ -90,22 +89,35 @@ final class JoinFlags {
     }
 
     /// Leaves out the agent's own addresses: joining itself counts as success for Consul, and ends its retries.
-    private void join(List<String> entries, Origin origin) {
-        String port = explicit.value("-serf-lan-port", "ports.serf_lan").orElse("8301");
-        Set<InetAddress> own = Addresses.own(explicit, identity);
+    private List<Flag> join(List<String> entries, Origin origin) {
+        List<Flag> flags = new ArrayList<>();
         for (String entry : entries) {
-            if (Addresses.isOwn(entry, own, port)) {
+            if (isOwn(entry)) {
                 diagnostics.note("-retry-join " + entry + " not passed: it is this agent's own address");
             } else {
                 flags.add(Flag.of(origin, "-retry-join", Addresses.bracketed(entry)));
             }
         }
+        return flags;
+    }
+
+    private boolean isOwn(String entry) {
+        String port = agent.explicit().value("-serf-lan-port", "ports.serf_lan").orElse("8301");
+        return Addresses.isOwn(entry, Addresses.own(agent.explicit(), identity), port);
     }
 
     private boolean joinsAddressesOnly() {
-        List<String> entries = new ArrayList<>();
-        explicit.retryJoin().forEach(entry -> entries.add(entry.value()));
-        flags.forEach(flag -> entries.add(flag.words().getLast()));
+        if (agent.joinsByTag()) {
+            return false;
+        }
+        List<String> entries = new ArrayList<>(foundServers);
+        if (!agent.explicit().has(ConsulOption.RETRY_JOIN)) {
+            entries.addAll(agent.variables().retryJoin());
+        }
+        entries.removeIf(this::isOwn);
+        for (Setting given : agent.explicit().retryJoin()) {
+            entries.add(given.value());
+        }
         return !entries.isEmpty() && entries.stream().noneMatch(JoinString::isOne);
     }
 }

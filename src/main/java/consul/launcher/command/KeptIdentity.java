@@ -29,8 +29,8 @@ final class KeptIdentity {
         this.explicit = explicit;
         this.identity = identity;
         this.diagnostics = diagnostics;
-        this.stored = new StoredNode(data, explicit.value("-node-id", "node_id").filter(id -> !id.isEmpty()));
-        this.givenName = explicit.find("-node", "node_name");
+        this.stored = new StoredNode(data, explicit.value(ConsulOption.NODE_ID).filter(id -> !id.isEmpty()));
+        this.givenName = explicit.find(ConsulOption.NODE);
     }
 
     /// The name that a server keeps; empty if it has no raft data, the user names it, or the name can't be read.
@@ -40,11 +40,12 @@ final class KeptIdentity {
         }
         checkDatacenter();
         switch (stored.serverName(Addresses.own(explicit, identity))) {
-            case StoredNode.Known known
-            when givenName.isEmpty() -> {
-                return Optional.of(withOrigin(known));
+            case StoredNode.Known known -> {
+                if (givenName.isEmpty()) {
+                    return Optional.of(withOrigin(known));
+                }
+                checkGivenName(known, givenName.get(), hostName);
             }
-            case StoredNode.Known known -> checkGivenName(known, givenName.orElseThrow(), hostName);
             case StoredNode.Unknown unknown -> warnOfUnknownName(unknown, hostName);
         }
         return Optional.empty();

@@ -2,9 +2,7 @@ package consul.launcher.command;
 
 import consul.launcher.config.UrlMasker;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,15 +16,10 @@ public final class SecretMasker {
 
     private static final String SECRET = "(?:secret|token|passw|credential)";
 
-    /// A word without any of these has no secret. Most words have none, and need no pattern, which saves 5 ms of each
-    /// start.
-    private static final List<String> HINTS =
-            List.of("encrypt", "hcl", "key", "secret", "token", "passw", "credential");
-
     private static final String QUOTED = " *(?:\"(?:\\\\.|[^\"\\\\])*+\"?|'(?:\\\\.|[^'\\\\])*+'?)";
     private static final String VALUE = "(?:" + QUOTED + "|(?: *\\S*))";
 
-    /// What turns something on or off is no secret, such as the launcher's own.
+    /// Any `-hcl` flag but the launcher's own `leave_on_terminate`, which holds no secret.
     private static final String HCL = "hcl(?!.leave_on_terminate=(?:true|false)$)";
 
     /// A flag alone, or with its value.
@@ -34,11 +27,13 @@ public final class SecretMasker {
 
     private static final String KEY = "[^\\s=:\"',;{]";
 
-    /// What stands before a secret inside of a word: a fragment, which has blanks of its own without quotes; a flag;
-    /// and `key=` or `key: `, quoted or not.
+    /// Secrets inside a longer word. Group 1 is the text before the secret.
     private static final List<Pattern> INSIDE = List.of(
+            // -hcl with its text, which without quotes runs to the end of the word.
             pattern("(?<![^\\s\"'=])(--?" + HCL + "[\\s=])(?:" + QUOTED + "|.*)"),
+            // A flag such as -encrypt or -token, with its value.
             pattern("(?<![^\\s\"'=])(?=--?(?:encrypt[\\s=]|[^\\s=]*" + SECRET + "))(-[^\\s=]*+[\\s=])" + VALUE),
+            // name=value or name: value, quoted or not, where the name suggests a secret.
             pattern("(?<!" + KEY + ")(?!tag_key(?!" + KEY + "))(?=" + KEY + "*(?:key|encrypt(?!" + KEY + ")|" + SECRET
                     + "))(" + KEY + "++[\"' ]*+[=:])" + VALUE));
 
@@ -58,34 +53,35 @@ public final class SecretMasker {
         return flags(flags, SecretMasker::wordsForPrograms);
     }
 
+    /// Masks all words at once, since a secret may be the word after its flag, and groups them as they were.
     private static List<Flag> flags(List<Flag> flags, UnaryOperator<List<String>> mask) {
-        Iterator<String> shown = mask.apply(
-                        flags.stream().flatMap(flag -> flag.words().stream()).toList())
-                .iterator();
-        return flags.stream()
-                .map(flag ->
-                        new Flag(flag.words().stream().map(_ -> shown.next()).toList(), flag.origin()))
-                .toList();
+        List<String> words = mask.apply(Flag.wordsOf(flags));
+        List<Flag> masked = new ArrayList<>();
+        int start = 0;
+        for (Flag flag : flags) {
+            int end = start + flag.words().size();
+            masked.add(new Flag(words.subList(start, end), flag.origin()));
+            start = end;
+        }
+        return masked;
     }
 
     /// The words of any command.
     public static List<String> words(List<String> words) {
         List<String> shown = new ArrayList<>();
-        boolean isValue = false;
+        boolean followsSecretFlag = false;
         for (String word : words) {
-            String lower = word.toLowerCase(Locale.ROOT);
-            if (!isValue && HINTS.stream().noneMatch(lower::contains)) {
-                shown.add(UrlMasker.inText(word));
-                continue;
-            }
             Matcher flag = FLAG.matcher(word);
             boolean isSecretFlag = flag.matches();
-            if (isSecretFlag && flag.group(2) != null) {
+            boolean hasValue = isSecretFlag && flag.group(2) != null;
+            if (hasValue) {
                 shown.add(flag.group(1) + "=" + HIDDEN);
+            } else if (followsSecretFlag && !isSecretFlag) {
+                shown.add(HIDDEN);
             } else {
-                shown.add(isValue && !isSecretFlag ? HIDDEN : inside(word));
+                shown.add(inside(word));
             }
-            isValue = isSecretFlag && flag.group(2) == null;
+            followsSecretFlag = isSecretFlag && !hasValue;
         }
         return shown;
     }

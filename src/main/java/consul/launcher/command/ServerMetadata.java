@@ -12,23 +12,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// `server_metadata.json` in a server's data directory: when it was last seen, which Consul since 1.15.3 writes once
-/// an hour, and not in one step. By it Consul refuses to start a server that was off for longer than
+/// an hour, and not atomically. Consul refuses to start a server that was off for longer than
 /// `server_rejoin_age_max`, or whose file is damaged (consul#20722).
-public final class ServerMetadata {
+final class ServerMetadata {
 
     private static final Duration DEFAULT_MAX_AGE = Duration.ofDays(7);
 
     private static final String NAME = "server_metadata.json";
 
-    /// No such file is longer; keeps another one from filling the launcher's small heap.
+    /// Far above the real file's size in bytes. Keeps a damaged one from filling the launcher's small heap.
     private static final int LONGEST = 4096;
 
     private ServerMetadata() {}
-
-    /// Whether a warning is one of [#refusal].
-    public static boolean isSource(String warning) {
-        return warning.contains(NAME);
-    }
 
     /// Why Consul 1.15.3 or newer will refuse to start, and the way out; empty if it won't, or an older Consul wrote
     /// the data.
@@ -52,7 +47,7 @@ public final class ServerMetadata {
                     + " where the other servers live, and it joins as a new one; where its data is the only one left,"
                     + " delete that file");
         } catch (IOException e) {
-            // None, as before the first start; or Consul's to say.
+            // The file is missing before the first start. Consul reports any other failure itself.
             return Optional.empty();
         } catch (JsonException e) {
             return Optional.of(damaged);

@@ -8,75 +8,77 @@ import consul.launcher.config.WordSplitter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The `-bind` and `-client` flags that the variables ask for (rules 2-6).
+/// The `-bind` and `-client` flags that the variables ask for.
 ///
 /// @param flags the words that each variable makes
 /// @param notices which interface gave which address, for the log
-public record AddressFlags(List<Sourced<List<String>>> flags, List<String> notices) {
+/// @param interfaceProblems interfaces without an address
+/// @param syntaxProblems variables that can't be split into words
+public record AddressFlags(
+        List<Sourced<List<String>>> flags,
+        List<String> notices,
+        List<Problem> interfaceProblems,
+        List<Problem> syntaxProblems) {
 
-    /// @param problems gets an interface without an address, which the script ends with exit code 1 for
-    /// @param settingsProblems gets a variable that can't be read
-    public static AddressFlags of(
-            ContainerSettings settings,
-            NetworkInterfaces interfaces,
-            Consumer<Problem> problems,
-            Consumer<Problem> settingsProblems) {
-        AddressFlags addresses = new AddressFlags(new ArrayList<>(), new ArrayList<>());
-        settings.bind()
-                .ifPresentOrElse(
-                        value -> addresses.give("-bind", "CONSUL_BIND", value, settingsProblems),
-                        () -> addresses.find("-bind", "CONSUL_BIND", settings.bindInterface(), interfaces, problems));
-        settings.client()
-                .ifPresentOrElse(
-                        value -> addresses.give("-client", "CONSUL_CLIENT", value, settingsProblems),
-                        () -> addresses.find(
-                                "-client", "CONSUL_CLIENT", settings.clientInterface(), interfaces, problems));
+    /// `CONSUL_BIND` beats `CONSUL_BIND_INTERFACE`, and `CONSUL_CLIENT` beats `CONSUL_CLIENT_INTERFACE`.
+    public static AddressFlags of(ContainerSettings settings, NetworkInterfaces interfaces) {
+        var addresses = new AddressFlags(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        if (settings.bind().isPresent()) {
+            addresses.addGiven("-bind", "CONSUL_BIND", settings.bind().get());
+        } else if (settings.bindInterface().isPresent()) {
+            addresses.addInterface(
+                    "-bind", "CONSUL_BIND_INTERFACE", settings.bindInterface().get(), interfaces);
+        }
+        if (settings.client().isPresent()) {
+            addresses.addGiven("-client", "CONSUL_CLIENT", settings.client().get());
+        } else if (settings.clientInterface().isPresent()) {
+            addresses.addInterface(
+                    "-client",
+                    "CONSUL_CLIENT_INTERFACE",
+                    settings.clientInterface().get(),
+                    interfaces);
+        }
         return addresses;
     }
 
-    /// Rule 6: whole flags, or a bare address.
-    private void give(String flag, String variable, String value, Consumer<Problem> problems) {
+    /// @param value whole flags, or a bare address
+    private void addGiven(String flag, String variable, String value) {
         try {
             List<String> words = WordSplitter.split(value);
-            if (!words.isEmpty()) {
-                // Consul's -client takes a list separated by spaces, so bare words are one value.
-                boolean areFlags = words.getFirst().startsWith("-");
-                flags.add(new Sourced<>(
-                        areFlags ? words : List.of(flag + "=" + String.join(" ", words)), Origin.variable(variable)));
+            if (words.isEmpty()) {
+                return;
             }
+            if (!words.getFirst().startsWith("-")) {
+                // Consul's -client takes a list separated by spaces, so bare words are one value.
+                words = List.of(flag + "=" + String.join(" ", words));
+            }
+            flags.add(new Sourced<>(words, Origin.variable(variable)));
         } catch (IllegalArgumentException e) {
-            problems.accept(new Problem(
+            syntaxProblems.add(new Problem(
                     variable + " can't be split into words: " + e.getMessage(),
                     "give whole flags such as " + flag + "=10.0.0.1, or a bare address"));
         }
     }
 
-    /// Rules 3 and 4: the address of the first word that is an interface.
-    private void find(
-            String flag,
-            String variable,
-            Optional<String> value,
-            NetworkInterfaces interfaces,
-            Consumer<Problem> problems) {
-        List<String> names = Stream.of(value.orElse("").split("\\s+"))
-                .filter(name -> !name.isEmpty())
-                .toList();
+    /// @param value names of interfaces; the first that has an address is used
+    private void addInterface(String flag, String variable, String value, NetworkInterfaces interfaces) {
+        List<String> names =
+                Stream.of(value.split("\\s+")).filter(name -> !name.isEmpty()).toList();
         for (String name : names) {
             Optional<String> address = interfaces.address(name);
             if (address.isPresent()) {
                 notices.add("interface '" + name + "' has address " + address.get() + ", used as " + flag);
-                flags.add(new Sourced<>(List.of(flag + "=" + address.get()), Origin.variable(variable + "_INTERFACE")));
+                flags.add(new Sourced<>(List.of(flag + "=" + address.get()), Origin.variable(variable)));
                 return;
             }
         }
         if (!names.isEmpty()) {
-            problems.accept(new Problem(
+            interfaceProblems.add(new Problem(
                     "Could not find IP for interface '" + String.join(" ", names) + "', exiting",
                     "interfaces here: " + String.join(", ", interfaces.names()) + "; set " + variable
-                            + "_INTERFACE to one that has an address"));
+                            + " to one that has an address"));
         }
     }
 }

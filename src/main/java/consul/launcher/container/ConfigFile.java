@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/// The files that the launcher writes into the configuration directory: `local.json` (rule 9) and Consul's secrets.
+/// The files that the launcher writes into the configuration directory: `local.json` and Consul's secrets.
 ///
 /// The microseconds of a file's modification time are a checksum of its content, by which the launcher recognises a
 /// `local.json` that it wrote itself and that is unchanged since; it removes no other. A marker file can't do that:
@@ -53,15 +53,14 @@ public final class ConfigFile {
     /// before it has its mode.
     static void write(Path file, String content, Optional<FileOwner> owner, String mode) throws IOException {
         byte[] bytes = bytes(content);
-        // Not createTempFile, whose random names cost 19 ms before Consul starts. Fails if the file exists.
-        Path temporary = file.resolveSibling(file.getFileName() + "." + Long.toHexString(System.nanoTime()) + ".tmp");
-        Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        Path temporary = Files.createTempFile(file.resolveSibling(""), file.getFileName() + ".", ".tmp", ownerOnly);
         try {
             // Never through a link that Consul's user may have put there meanwhile.
             Files.write(temporary, bytes, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
             Files.setAttribute(
                     temporary, "posix:permissions", PosixFilePermissions.fromString(mode), LinkOption.NOFOLLOW_LINKS);
-            // Before the owner: of another user's file it takes the capability FOWNER.
+            // Set the time before the owner: on another user's file that needs the capability FOWNER.
             FileTime time = FileTime.from(Instant.now().with(ChronoField.MICRO_OF_SECOND, checksum(bytes)));
             Files.setAttribute(temporary, "lastModifiedTime", time, LinkOption.NOFOLLOW_LINKS);
             if (owner.isPresent()) {

@@ -6,11 +6,18 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What the container's arguments mean (rules 11-17 of docker-entrypoint.sh).
+/// What the container's arguments mean, as docker-entrypoint.sh reads them.
 ///
 /// @param added the word that the launcher puts in front, `consul`, where it is missing
 /// @param given the container's arguments
 public record ContainerCommand(Kind kind, List<String> added, List<String> given) {
+
+    /// Subcommands that every Consul since 1.8 has (`consul --help` of 1.8.7 and the commands reference of later
+    /// ones), so that no process is needed to know them.
+    private static final Set<String> SUBCOMMANDS = Set.of("""
+            acl catalog config connect debug event exec force-leave info intention join keygen keyring kv leave lock \
+            login logout maint members monitor operator reload rtt services snapshot tls validate version watch\
+            """.split(" "));
 
     public enum Kind {
         /// `agent …`: an agent whose command line the launcher completes.
@@ -65,25 +72,18 @@ public record ContainerCommand(Kind kind, List<String> added, List<String> given
             boolean agent = arguments.size() > 1 && arguments.get(1).equals("agent");
             return new ContainerCommand(agent ? Kind.EXPLICIT_AGENT : Kind.CONSUL, List.of(), arguments);
         }
-        return first.isEmpty() || first.startsWith("-") || isCommon(first) || isNamed(first, help)
-                ? new ContainerCommand(Kind.CONSUL, consul, arguments)
-                : new ContainerCommand(Kind.OTHER, List.of(), arguments);
-    }
-
-    /// Subcommands that every Consul since 1.8 has (`consul --help` of 1.8.7 and the commands reference of later
-    /// ones), so that no process is needed to know them.
-    private static boolean isCommon(String word) {
-        return Set.of("""
-                acl catalog config connect debug event exec force-leave info intention join keygen keyring kv leave lock \
-                login logout maint members monitor operator reload rtt services snapshot tls validate version watch\
-                """.split(" ")).contains(word);
+        if (first.isEmpty() || first.startsWith("-") || SUBCOMMANDS.contains(first) || isInHelp(first, help)) {
+            return new ContainerCommand(Kind.CONSUL, consul, arguments);
+        }
+        return new ContainerCommand(Kind.OTHER, List.of(), arguments);
     }
 
     /// A word with a slash is a path; any other may be a subcommand of a newer Consul, whose help then names it.
-    private static boolean isNamed(String word, Function<String, String> help) {
-        return !word.contains("/")
-                && Pattern.compile(Pattern.quote("consul " + word) + "(\\s|$)")
-                        .matcher(help.apply(word))
-                        .find();
+    private static boolean isInHelp(String word, Function<String, String> help) {
+        if (word.contains("/")) {
+            return false;
+        }
+        Pattern usage = Pattern.compile(Pattern.quote("consul " + word) + "(\\s|$)");
+        return usage.matcher(help.apply(word)).find();
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Programs on the PATH, found as a shell finds them.
 public final class Executables {
@@ -36,10 +35,16 @@ public final class Executables {
     }
 
     private static Optional<Path> first(Environment environment, String name, Predicate<Path> matches) {
-        Stream<Path> candidates = name.contains("/")
-                ? Stream.of(Path.of(name))
-                : Stream.of(environment.get("PATH").orElse(DEFAULT_PATH).split(":", -1))
-                        .map(directory -> Path.of(directory.isEmpty() ? "." : directory, name));
-        return candidates.filter(matches).findFirst();
+        if (name.contains("/")) {
+            return Optional.of(Path.of(name)).filter(matches);
+        }
+        String searchPath = environment.get("PATH").orElse(DEFAULT_PATH);
+        for (String directory : searchPath.split(":", -1)) {
+            Path file = Path.of(directory.isEmpty() ? "." : directory, name);
+            if (matches.test(file)) {
+                return Optional.of(file);
+            }
+        }
+        return Optional.empty();
     }
 }

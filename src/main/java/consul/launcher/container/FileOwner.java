@@ -14,7 +14,7 @@ record FileOwner(int uid, int gid) {
                 (Integer) Files.getAttribute(path, "unix:uid"), (Integer) Files.getAttribute(path, "unix:gid"));
     }
 
-    /// Changes a directory's owner. Follows symbolic links (rule 20), but only those that [#followed] allows.
+    /// Changes a directory's owner. Follows symbolic links, but only those that [#followed] allows.
     void takeDirectory(Path directory) throws IOException {
         take(followed(directory));
     }
@@ -56,7 +56,7 @@ record FileOwner(int uid, int gid) {
         return each;
     }
 
-    /// `owner 0:0, mode 0755`, for messages; of what can't be read, why.
+    /// `owner 0:0, mode 0755`, for messages; or why they can't be read.
     static String describe(Path path) {
         try {
             int mode = (Integer) Files.getAttribute(path, "unix:mode");

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,11 +30,7 @@ public final class NetworkInterfaces {
             if (found == null) {
                 found = NetworkInterface.getByIndex(index(name));
             }
-            return found == null
-                    ? Optional.empty()
-                    : first(found.getInterfaceAddresses().stream()
-                            .map(java.net.InterfaceAddress::getAddress)
-                            .toList());
+            return found == null ? Optional.empty() : firstAddress(found);
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }
@@ -81,25 +78,33 @@ public final class NetworkInterfaces {
 
     /// The JDK lists an interface's addresses in the reverse of the kernel's order (`addif` in its NetworkInterface.c
     /// puts each in front), so the kernel's first one, which `ip addr` shows first, is the last here.
-    private static Optional<String> first(List<InetAddress> addresses) {
-        return addresses.reversed().stream()
-                .filter(address -> address instanceof Inet4Address || !address.isLinkLocalAddress())
-                .min(Comparator.comparing(Inet6Address.class::isInstance))
-                .map(address -> address instanceof Inet6Address ipv6 ? shortened(ipv6) : address.getHostAddress());
+    private static Optional<String> firstAddress(NetworkInterface network) {
+        List<InterfaceAddress> addresses = network.getInterfaceAddresses().reversed();
+        for (InterfaceAddress each : addresses) {
+            if (each.getAddress() instanceof Inet4Address ipv4) {
+                return Optional.of(ipv4.getHostAddress());
+            }
+        }
+        for (InterfaceAddress each : addresses) {
+            if (each.getAddress() instanceof Inet6Address ipv6 && !ipv6.isLinkLocalAddress()) {
+                return Optional.of(shortened(ipv6));
+            }
+        }
+        return Optional.empty();
     }
 
     /// By RFC 5952, with `::` for the longest run of zeros: `2001:db8::7`, where the JDK has `2001:db8:0:0:0:0:0:7`.
     static String shortened(Inet6Address address) {
-        String groups = ":" + address.getHostAddress().replaceFirst("%.*", "") + ":";
-        for (int length = 8; length > 1; length--) {
-            String zeros = ":0".repeat(length) + ":";
-            int at = groups.indexOf(zeros);
+        String withoutZone = address.getHostAddress().replaceFirst("%.*", "");
+        List<String> groups = List.of(withoutZone.split(":"));
+        for (int length = groups.size(); length > 1; length--) {
+            int at = Collections.indexOfSubList(groups, Collections.nCopies(length, "0"));
             if (at >= 0) {
-                String before = groups.substring(Math.min(1, at), at);
-                String after = groups.substring(at + zeros.length());
-                return before + "::" + after.substring(0, Math.max(0, after.length() - 1));
+                String before = String.join(":", groups.subList(0, at));
+                String after = String.join(":", groups.subList(at + length, groups.size()));
+                return before + "::" + after;
             }
         }
-        return groups.substring(1, groups.length() - 1);
+        return withoutZone;
     }
 }

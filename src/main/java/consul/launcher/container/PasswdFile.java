@@ -11,30 +11,36 @@ import java.util.Optional;
 /// always an `id` command. A file that can't be read has no entries.
 record PasswdFile(List<String[]> users, List<String[]> groups) {
 
+    // Positions of the fields in a line. Both files have the first two.
+    private static final int NAME = 0;
+    private static final int ID = 2;
+    private static final int PRIMARY_GROUP = 3;
+    private static final int HOME = 5;
+
     /// @param etc the directory of `passwd` and `group`
     static PasswdFile read(Path etc) {
-        return new PasswdFile(entries(etc.resolve("passwd"), 6), entries(etc.resolve("group"), 3));
+        return new PasswdFile(entries(etc.resolve("passwd"), HOME + 1), entries(etc.resolve("group"), ID + 1));
     }
 
     /// The uid of a name, or the number itself.
     Optional<Integer> uid(String user) {
-        return number(user).or(() -> find(users, 0, user).flatMap(entry -> number(entry[2])));
+        return id(users, user);
     }
 
     /// The gid of a name, or the number itself.
     Optional<Integer> gid(String group) {
-        return number(group).or(() -> find(groups, 0, group).flatMap(entry -> number(entry[2])));
+        return id(groups, group);
     }
 
     Optional<Integer> primaryGroup(String user) {
-        return find(users, 0, user).flatMap(entry -> number(entry[3]));
+        return find(users, NAME, user).flatMap(entry -> number(entry[PRIMARY_GROUP]));
     }
 
     /// The home directory of a uid; `/` where it has no entry, as su-exec does it. U+FFFD is in it where it isn't
     /// UTF-8.
     String home(int uid) {
-        return find(users, 2, Integer.toString(uid))
-                .map(entry -> new String(entry[5].getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
+        return find(users, ID, Integer.toString(uid))
+                .map(entry -> new String(entry[HOME].getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .orElse("/");
     }
 
@@ -55,8 +61,15 @@ record PasswdFile(List<String[]> users, List<String[]> groups) {
     }
 
     private static Optional<Integer> number(String text) {
-        return Optional.of(text)
-                .filter(it -> it.matches("[0-9]{1,10}") && Long.parseLong(it) <= Integer.MAX_VALUE)
-                .map(Integer::valueOf);
+        boolean isId = text.matches("[0-9]{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE;
+        return isId ? Optional.of(Integer.valueOf(text)) : Optional.empty();
+    }
+
+    private static Optional<Integer> id(List<String[]> entries, String nameOrNumber) {
+        Optional<Integer> number = number(nameOrNumber);
+        if (number.isPresent()) {
+            return number;
+        }
+        return find(entries, NAME, nameOrNumber).flatMap(entry -> number(entry[ID]));
     }
 }

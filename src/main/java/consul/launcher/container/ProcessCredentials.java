@@ -11,12 +11,18 @@ import java.nio.file.Path;
 /// @param capabilities bit n is capability number n of `linux/capability.h`
 public record ProcessCredentials(int uid, long capabilities) {
 
+    private static final int CAP_CHOWN = 0;
+    private static final int CAP_KILL = 5;
+    private static final int CAP_SETGID = 6;
+    private static final int CAP_SETUID = 7;
+
     /// @param status `/proc/self/status`
     public static ProcessCredentials read(Path status) {
         try {
             String text = Files.readString(status, StandardCharsets.ISO_8859_1);
-            return new ProcessCredentials(
-                    Integer.parseInt(word(text, "Uid:", 2)), Long.parseUnsignedLong(word(text, "CapEff:", 1), 16));
+            int effectiveUid = Integer.parseInt(word(text, "Uid:", 2));
+            long capabilities = Long.parseUnsignedLong(word(text, "CapEff:", 1), 16);
+            return new ProcessCredentials(effectiveUid, capabilities);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -30,19 +36,17 @@ public record ProcessCredentials(int uid, long capabilities) {
         return uid == 0;
     }
 
-    /// CAP_CHOWN.
     public boolean canChangeOwners() {
-        return has(0);
+        return has(CAP_CHOWN);
     }
 
-    /// CAP_KILL: whether a signal to another user's process arrives.
+    /// Whether a signal to another user's process arrives.
     public boolean canSignalOthers() {
-        return has(5);
+        return has(CAP_KILL);
     }
 
-    /// CAP_SETGID and CAP_SETUID.
     boolean canChangeUser() {
-        return has(6) && has(7);
+        return has(CAP_SETGID) && has(CAP_SETUID);
     }
 
     private boolean has(int capability) {

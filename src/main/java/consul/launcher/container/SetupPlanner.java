@@ -6,223 +6,194 @@ import consul.launcher.config.Origin;
 import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.SecretSettings.Secret;
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.AccessMode;
+import consul.launcher.config.Settings;
+import consul.launcher.container.DirectoryPlanner.Need;
+import consul.launcher.container.DirectoryPlanner.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/// Plans what must change in the file system before Consul starts (rules 7-10, 20, 21, 23). Only reads.
+/// Plans what must change in the file system before a command starts. Only reads.
+///
+/// Each kind of command has a method that lists what it needs. An instance makes one plan.
 public final class SetupPlanner {
 
     /// @param steps in the order in which they must be made
-    /// @param withheld which of `-data-dir` and `-config-dir` the agent isn't given since the settings' directory
-    ///     can't be used and the agent can do without, and why it can't be used
-    public record Plan(List<SetupStep> steps, Map<String, String> withheld) {}
+    /// @param withheld `-data-dir` or `-config-dir` with the reason, if the directory is unusable and not needed
+    /// @param problems what stops the launch
+    public record Plan(List<SetupStep> steps, Map<String, String> withheld, List<Problem> problems) {
+
+        public static final Plan NOTHING = new Plan(List.of(), Map.of(), List.of());
+    }
 
     private final ContainerSettings settings;
-    private final Optional<String> localConfig;
-    private final ContainerCommand command;
-    private final ProcessCredentials self;
-    private final Optional<FileOwner> consul;
     private final Environment environment;
-    private final Consumer<Problem> problems;
-
-    /// The variables whose values go into the configuration directory.
-    private final List<String> written = new ArrayList<>();
+    private final ProcessCredentials self;
+    private final Optional<String> localConfig;
+    private final Optional<FileOwner> consul;
+    private final DirectoryPlanner directories;
+    private final Path configuredData;
+    private final Path config;
 
     private final List<SetupStep> steps = new ArrayList<>();
     private final Map<String, String> withheld = new HashMap<>();
+    private final List<Problem> problems = new ArrayList<>();
 
-    /// @param problems gets what can't work
-    public SetupPlanner(
-            ContainerSettings settings,
-            Optional<String> localConfig,
-            ContainerCommand command,
-            ProcessCredentials self,
-            Privileges privileges,
-            Environment environment,
-            Consumer<Problem> problems) {
-        this.settings = settings;
-        this.localConfig = localConfig;
-        this.command = command;
+    /// @param owner the user who gets the directories and files
+    /// @param localConfig the text for `local.json`
+    public SetupPlanner(Settings settings, ProcessCredentials self, Privileges owner, Optional<String> localConfig) {
+        this.settings = settings.container();
+        this.environment = settings.environment();
         this.self = self;
-        this.consul = privileges instanceof Privileges.Dropped dropped
-                ? Optional.of(new FileOwner(dropped.uid(), dropped.gid()))
-                : Optional.empty();
-        this.environment = environment;
-        this.problems = problems;
-        localConfig.ifPresent(_ -> written.add("CONSUL_LOCAL_CONFIG"));
+        this.localConfig = localConfig;
+        this.consul = switch (owner) {
+            case Privileges.Dropped user -> Optional.of(new FileOwner(user.uid(), user.gid()));
+            case Privileges.Kept _ -> Optional.empty();
+        };
+        this.directories = new DirectoryPlanner(self, consul);
+        this.configuredData = this.settings.dataDirectory().value();
+        this.config = this.settings.configDirectory().value();
     }
 
-    /// @param ownData the data directory that the arguments of `agent …` name instead of the settings'
-    /// @param keepsData whether such an agent can't do without one
-    /// @param secrets to be written for Consul's user only
-    public Plan plan(Optional<Path> ownData, boolean keepsData, List<Secret> secrets) {
-        boolean agent = command.kind() == ContainerCommand.Kind.AGENT;
-        secrets.forEach(secret -> written.add(secret.variable()));
-        if (command.runsConsul()) {
-            dataDirectory(ownData, agent, agent && keepsData);
-            configDirectory(!secrets.isEmpty());
-        }
-        localConfig();
-        // With -dev they are not this agent's, and may be those of one that runs beside it.
-        if (agent && keepsData) {
-            secrets(secrets);
-        }
-        if (command.runsConsul() && consul.isPresent() && settings.allowsPrivilegedPorts()) {
-            privilegedPorts();
-        }
-        return new Plan(steps, withheld);
-    }
-
-    private void dataDirectory(Optional<Path> ownData, boolean agent, boolean needed) {
-        Path configured = settings.dataDirectory().value();
-        Optional<Path> elsewhere = ownData.filter(path -> !path.equals(configured));
-        Optional<String> problem = directory(configured, agent && elsewhere.isEmpty(), true, true);
-        report(configured, problem, needed ? Optional.empty() : Optional.of("-data-dir"));
-        // An empty one is Consul's to refuse.
-        elsewhere
-                .filter(path -> !path.toString().isEmpty())
-                .ifPresent(path -> report(path, directory(path, true, true, false), Optional.empty()));
-    }
-
-    private void configDirectory(boolean writesSecrets) {
-        Path path = settings.configDirectory().value();
-        boolean written = writesSecrets || (command.startsAgent() && localConfig.isPresent());
-        boolean dispensable =
-                !written && settings.configDirectory().origin().kind() == Origin.Kind.DEFAULT && !Files.exists(path);
-        report(
-                path,
-                directory(path, command.kind() == ContainerCommand.Kind.AGENT || written, written, true),
-                dispensable ? Optional.of("-config-dir") : Optional.empty());
-    }
-
-    /// @param flag the one that is withheld instead, where the agent can do without the directory
-    private void report(Path path, Optional<String> problem, Optional<String> flag) {
-        if (problem.isPresent() && flag.isPresent()) {
-            withheld.put(flag.get(), problem.get());
-        } else {
-            problem.ifPresent(what -> problems.accept(new Problem(what, remedy(path))));
-        }
-    }
-
-    private String remedy(Path path) {
-        String mount = "mount a writable directory that uid "
-                + consul.map(FileOwner::uid).orElse(self.uid()) + " owns, or ";
-        if (path.equals(settings.dataDirectory().value())) {
-            return mount + "set CONSUL_DATA_DIR";
-        }
-        if (!path.equals(settings.configDirectory().value())) {
-            return mount + "give another -data-dir";
-        }
-        return mount + "set CONSUL_CONFIG_DIR"
-                + (written.isEmpty()
-                        ? ""
-                        : ", or put the configuration there as a file instead of " + String.join(", ", written));
-    }
-
-    /// Adds the steps that make a directory usable.
+    /// For `agent …` as a server or a client.
     ///
-    /// @param needed whether the command can't do without it
-    /// @param written whether Consul or the launcher must write into it
-    /// @param owned whether Consul's user gets it (rule 20)
-    /// @return why it can't be used
-    private Optional<String> directory(Path path, boolean needed, boolean written, boolean owned) {
-        if (Files.isDirectory(path)) {
-            Optional<String> problem =
-                    owned && consul.isPresent() ? changeOwner(path, consul.get(), needed && written) : Optional.empty();
-            return problem.isPresent() || !needed ? problem : access(path, written);
-        }
-        if (!needed) {
-            return Optional.empty();
-        }
-        if (Files.exists(path)) {
-            return Optional.of(path + " is not a directory (" + FileOwner.describe(path) + ")");
-        }
-        Path parent = FileOwner.existing(path);
-        if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
-            return Optional.of(path + " doesn't exist and uid " + self.uid() + " can't create it: " + parent
-                    + (isReadOnly(parent) ? " is on a read-only file system" : " has " + FileOwner.describe(parent)));
-        }
-        steps.add(SetupStep.createDirectory(path, consul));
-        return Optional.empty();
+    /// @param data the agent's data directory; empty for an empty `-data-dir`, which is left to Consul
+    public Plan forAgent(Optional<Path> data, List<Secret> secrets) {
+        require(configuredDataDirectory(data), "set CONSUL_DATA_DIR");
+        otherDataDirectory(data);
+        configDirectory(localConfig.isEmpty() && secrets.isEmpty() ? Need.READ : Need.WRITE, secrets);
+        replaceLocalConfig();
+        replaceSecrets(secrets);
+        privilegedPorts();
+        return plan();
     }
 
-    /// Rule 20: only where the owner differs, and never recursively. A directory that is mounted read-only stays as it
-    /// is if Consul can read it.
-    private Optional<String> changeOwner(Path path, FileOwner owner, boolean needed) {
-        try {
-            if (FileOwner.of(path).uid() == owner.uid()
-                    || (!needed
-                            && isReadOnly(path)
-                            && Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ))) {
-                return Optional.empty();
+    /// For `agent -dev …`. The file of secrets stays, since it may belong to an agent that runs beside this one.
+    public Plan forDevAgent(Optional<Path> data) {
+        withholdIfUnusable(configuredDataDirectory(data), "-data-dir");
+        otherDataDirectory(data);
+        configDirectory(localConfig.isEmpty() ? Need.READ : Need.WRITE, List.of());
+        replaceLocalConfig();
+        privilegedPorts();
+        return plan();
+    }
+
+    /// For `consul agent …`, which gets no directory from the launcher.
+    public Plan forExplicitAgent() {
+        steps.addAll(directories.provideAndOwn(configuredData, Need.NONE).steps());
+        configDirectory(localConfig.isEmpty() ? Need.NONE : Need.WRITE, List.of());
+        replaceLocalConfig();
+        privilegedPorts();
+        return plan();
+    }
+
+    /// For Consul's other commands, such as `members`.
+    public Plan forConsulCommand() {
+        steps.addAll(directories.provideAndOwn(configuredData, Need.NONE).steps());
+        configDirectory(Need.NONE, List.of());
+        offerLocalConfig();
+        privilegedPorts();
+        return plan();
+    }
+
+    /// For another program, which may be a wrapper that starts an agent.
+    public Plan forOtherProgram() {
+        offerLocalConfig();
+        return plan();
+    }
+
+    private Plan plan() {
+        return new Plan(List.copyOf(steps), Map.copyOf(withheld), List.copyOf(problems));
+    }
+
+    private Outcome configuredDataDirectory(Optional<Path> data) {
+        boolean isUsed = data.equals(Optional.of(configuredData));
+        return directories.provideAndOwn(configuredData, isUsed ? Need.WRITE : Need.NONE);
+    }
+
+    /// A directory that the user's flags name keeps its owner.
+    private void otherDataDirectory(Optional<Path> data) {
+        if (data.isPresent() && !data.get().equals(configuredData)) {
+            require(directories.provide(data.get(), Need.WRITE), "give another -data-dir");
+        }
+    }
+
+    private void configDirectory(Need need, List<Secret> secrets) {
+        Outcome outcome = directories.provideAndOwn(config, need);
+        boolean isDefault = settings.configDirectory().origin().kind() == Origin.Kind.DEFAULT;
+        if (need != Need.WRITE && isDefault && !Files.exists(config)) {
+            withholdIfUnusable(outcome, "-config-dir");
+        } else {
+            require(outcome, configRemedy(secrets));
+        }
+    }
+
+    private String configRemedy(List<Secret> secrets) {
+        List<String> variables = new ArrayList<>();
+        if (localConfig.isPresent()) {
+            variables.add("CONSUL_LOCAL_CONFIG");
+        }
+        secrets.forEach(secret -> variables.add(secret.variable()));
+        if (variables.isEmpty()) {
+            return "set CONSUL_CONFIG_DIR";
+        }
+        return "set CONSUL_CONFIG_DIR, or put the configuration there as a file instead of "
+                + String.join(", ", variables);
+    }
+
+    private void require(Outcome directory, String otherRemedy) {
+        steps.addAll(directory.steps());
+        if (directory.obstacle().isPresent()) {
+            int uid = consul.map(FileOwner::uid).orElse(self.uid());
+            String remedy = "mount a writable directory that uid " + uid + " owns, or " + otherRemedy;
+            problems.add(new Problem(directory.obstacle().get(), remedy));
+        }
+    }
+
+    private void withholdIfUnusable(Outcome directory, String flag) {
+        steps.addAll(directory.steps());
+        directory.obstacle().ifPresent(why -> withheld.put(flag, why));
+    }
+
+    /// Writes `local.json` for an agent, or removes the one that an earlier start wrote.
+    private void replaceLocalConfig() {
+        Path file = config.resolve(ContainerSettings.LOCAL_CONFIG_FILE);
+        if (localConfig.isEmpty()) {
+            if (ConfigFile.isOwn(file)) {
+                steps.add(SetupStep.remove(
+                        file, "written by the launcher from a CONSUL_LOCAL_CONFIG that is no longer set"));
             }
-        } catch (IOException e) {
-            return Optional.of("can't read the owner of " + path + ": " + e.getMessage());
-        }
-        if (needed && !self.canChangeOwners()) {
-            return Optional.of(path + " belongs to somebody else (" + FileOwner.describe(path) + ") than uid "
-                    + owner.uid() + " that needs it, and the capability CHOWN is missing");
-        }
-        steps.add(SetupStep.changeOwner(path, owner, needed));
-        return Optional.empty();
-    }
-
-    private Optional<String> access(Path path, boolean written) {
-        String subject = path + " (" + FileOwner.describe(path) + ") is ";
-        if (written && isReadOnly(path)) {
-            return Optional.of(subject + "on a read-only file system, but must be written to");
-        }
-        return consul.isPresent()
-                        || (Files.isReadable(path) && Files.isExecutable(path) && (!written || Files.isWritable(path)))
-                ? Optional.empty()
-                : Optional.of(subject + "not " + (written ? "writable" : "readable") + " for uid " + self.uid()
-                        + " that needs it");
-    }
-
-    /// A root without the capability DAC_OVERRIDE may not write into other users' directories, but Consul may. The
-    /// file store's own answer is that of another mount where a directory was bound from the same device.
-    private static boolean isReadOnly(Path path) {
-        try {
-            path.getFileSystem().provider().checkAccess(path, AccessMode.WRITE);
-            return false;
-        } catch (AccessDeniedException e) {
-            return false;
-        } catch (IOException e) {
-            return true;
-        }
-    }
-
-    /// Rule 9. For a command that starts no agent, as far as the launcher can tell, nothing is written again that is
-    /// there already, and nothing is removed, since an agent may run with it.
-    private void localConfig() {
-        Path file = settings.configDirectory().value().resolve(ContainerSettings.LOCAL_CONFIG_FILE);
-        boolean agent = command.startsAgent();
-        if (localConfig.isPresent() && agent && Files.isDirectory(file)) {
-            problems.accept(new Problem(
+        } else if (Files.isDirectory(file)) {
+            problems.add(new Problem(
                     file + " is a directory, as Docker makes one where a file to mount is missing",
                     "remove it, or mount the file and unset CONSUL_LOCAL_CONFIG"));
-        } else if (localConfig.isPresent() && (agent || !ConfigFile.holds(file, localConfig.get()))) {
-            boolean canGive = consul.isEmpty() || self.canChangeOwners();
-            steps.add(SetupStep.writeLocalConfig(
-                    file, localConfig.get(), canGive ? consul : Optional.empty(), canGive ? "0640" : "0644", agent));
-        } else if (localConfig.isEmpty() && agent && ConfigFile.isOwn(file)) {
-            steps.add(
-                    SetupStep.remove(file, "written by the launcher from a CONSUL_LOCAL_CONFIG that is no longer set"));
+        } else {
+            steps.add(writeLocalConfig(file, localConfig.get()));
         }
     }
 
-    private void secrets(List<Secret> secrets) {
-        Path file = settings.configDirectory().value().resolve(SecretSettings.FILE);
+    /// Tries to write `local.json` if it differs. Never removes it, since a running agent may use it.
+    private void offerLocalConfig() {
+        Path file = config.resolve(ContainerSettings.LOCAL_CONFIG_FILE);
+        if (localConfig.isPresent() && !ConfigFile.holds(file, localConfig.get())) {
+            steps.add(writeLocalConfig(file, localConfig.get()).optional());
+        }
+    }
+
+    private SetupStep writeLocalConfig(Path file, String text) {
+        if (consul.isPresent() && !self.canChangeOwners()) {
+            // Consul's user can't become the owner, so it must read the file as anybody may.
+            return SetupStep.writeLocalConfig(file, text, Optional.empty(), SetupStep.Readers.ALL);
+        }
+        return SetupStep.writeLocalConfig(file, text, consul, SetupStep.Readers.GROUP);
+    }
+
+    private void replaceSecrets(List<Secret> secrets) {
+        Path file = config.resolve(SecretSettings.FILE);
         if (!secrets.isEmpty()) {
             steps.add(SetupStep.writeSecrets(file, secrets, consul));
         } else if (Files.exists(file)) {
@@ -231,14 +202,20 @@ public final class SetupPlanner {
     }
 
     private void privilegedPorts() {
+        if (consul.isEmpty() || !settings.allowsPrivilegedPorts()) {
+            return;
+        }
         Optional<Path> binary = Executables.find(environment, "consul");
-        if (binary.isPresent() && Executables.find(environment, "setcap").isEmpty()) {
-            problems.accept(new Problem(
+        if (binary.isEmpty()) {
+            // The start reports a missing Consul, with a shell's exit code.
+            return;
+        }
+        if (Executables.find(environment, "setcap").isEmpty()) {
+            problems.add(new Problem(
                     "CONSUL_ALLOW_PRIVILEGED_PORTS is set, but setcap is not on the PATH",
                     "install it (package libcap), or unset the variable and use ports above 1023"));
-        } else {
-            // A missing Consul is for its start to say, with the shell's exit code.
-            binary.ifPresent(file -> steps.add(SetupStep.allowPrivilegedPorts(Executables.real(file))));
+            return;
         }
+        steps.add(SetupStep.allowPrivilegedPorts(Executables.real(binary.get())));
     }
 }

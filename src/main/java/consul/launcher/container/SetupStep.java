@@ -35,6 +35,20 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
         }
     }
 
+    /// Who may read `local.json` besides its owner.
+    enum Readers {
+        GROUP("0640", "rw-r-----"),
+        ALL("0644", "rw-r--r--");
+
+        private final String octal;
+        private final String permissions;
+
+        Readers(String octal, String permissions) {
+            this.octal = octal;
+            this.permissions = permissions;
+        }
+    }
+
     /// Makes the change.
     public interface Change {
         void make(CommandRunner runner) throws IOException;
@@ -65,12 +79,17 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
         }
     }
 
+    /// The same step, but the start goes on if it fails.
+    SetupStep optional() {
+        return new SetupStep(action, path, detail, false, remedy, change);
+    }
+
     static SetupStep createDirectory(Path path, Optional<FileOwner> owner) {
         return new SetupStep(Action.CREATE_DIRECTORY, path, owned(owner), true, mount(path), _ -> create(path, owner));
     }
 
-    static SetupStep changeOwner(Path path, FileOwner owner, boolean needed) {
-        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, needed, mount(path), _ -> {
+    static SetupStep changeOwner(Path path, FileOwner owner) {
+        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, true, mount(path), _ -> {
             owner.takeDirectory(path);
             DataDirectoryLock.give(path);
         });
@@ -81,23 +100,21 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
         return new SetupStep(Action.REMOVE, file, ", " + why, false, "remove " + file, _ -> ConfigFile.remove(file));
     }
 
-    /// @param mode 0640, or 0644 where the file can't be given to Consul's user
-    /// @param needed if not, the directory may be missing too
-    static SetupStep writeLocalConfig(
-            Path file, String content, Optional<FileOwner> owner, String mode, boolean needed) {
+    /// Creates the directory too, if no earlier step has.
+    static SetupStep writeLocalConfig(Path file, String content, Optional<FileOwner> owner, Readers readers) {
         Path directory = file.resolveSibling("");
         return new SetupStep(
                 Action.WRITE,
                 file,
-                " from CONSUL_LOCAL_CONFIG, mode " + mode + owned(owner),
-                needed,
+                " from CONSUL_LOCAL_CONFIG, mode " + readers.octal + owned(owner),
+                true,
                 "make its directory writable, or put the configuration there as a file ("
                         + FileOwner.describe(FileOwner.existing(directory)) + ")",
                 _ -> {
                     if (!Files.isDirectory(directory)) {
                         create(directory, owner);
                     }
-                    ConfigFile.write(file, content, owner, mode.equals("0640") ? "rw-r-----" : "rw-r--r--");
+                    ConfigFile.write(file, content, owner, readers.permissions);
                 });
     }
 
@@ -133,6 +150,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
 
     private static void create(Path directory, Optional<FileOwner> owner) throws IOException {
         if (owner.isPresent()) {
+            // Throws if the path leads through a link that must not be followed.
             FileOwner.followed(FileOwner.existing(directory));
         }
         Files.createDirectories(directory);

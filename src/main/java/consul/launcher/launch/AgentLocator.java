@@ -8,22 +8,31 @@ import consul.launcher.process.RunningAgents;
 import consul.launcher.process.RunningAgents.Agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/// Finds the API and the data of the agent that runs here.
+/// Finds the API and the data of the running agent, for commands such as `ready` and `recovery`.
+///
+/// One rule says which agent is meant: the one that uses `CONSUL_DATA_DIR`, or else any that runs here. A container
+/// that shares the host's process ids sees the agents of other containers too.
 public final class AgentLocator {
 
     private AgentLocator() {}
 
     /// The address in the settings, else the first that an agent's arguments lead to, else Consul's default.
     public static Address api(ConsulApiSettings settings, List<List<String>> agents) {
-        return settings.address()
-                .or(() -> agents.stream()
-                        .map(arguments -> ApiAddress.of(arguments, settings.requiresTls()))
-                        .flatMap(Optional::stream)
-                        .findFirst())
-                .orElseGet(() -> new Address.Tcp(settings.requiresTls(), "127.0.0.1", ConsulApiSettings.PORT));
+        if (settings.address().isPresent()) {
+            return settings.address().get();
+        }
+        for (List<String> arguments : agents) {
+            Optional<Address> address = ApiAddress.of(arguments, settings.requiresTls());
+            if (address.isPresent()) {
+                return address.get();
+            }
+        }
+        return new Address.Tcp(settings.requiresTls(), "127.0.0.1", ConsulApiSettings.PORT);
     }
 
     /// The same for a command that replaces the whole state of a cluster: refuses to choose among several agents.
@@ -36,30 +45,42 @@ public final class AgentLocator {
         return api(settings, agents);
     }
 
-    /// The arguments of the agents that run here; only of the one with the configured data directory, if there is one:
-    /// with the host's process ids those of other containers are seen too.
+    /// The arguments of each agent that may be meant.
     public static List<List<String>> running(LauncherContext context) {
-        Path configured = context.settings().container().dataDirectory().value();
-        List<Agent> all = RunningAgents.all(context.proc());
+        return candidates(configured(context), context.proc()).stream()
+                .map(Agent::arguments)
+                .toList();
+    }
+
+    /// The data directory of the agent that is meant, if a launcher keeps its files there. `CONSUL_DATA_DIR` if there
+    /// is no such directory, or more than one.
+    public static Path dataDirectory(LauncherContext context) {
+        return dataDirectory(configured(context), context.proc());
+    }
+
+    public static Path dataDirectory(Path configured, Path proc) {
+        Set<Path> found = new HashSet<>();
+        for (Agent agent : candidates(configured, proc)) {
+            Optional<Path> data = ExplicitSettings.dataDirectory(agent.arguments());
+            if (data.isPresent() && Files.isDirectory(data.get().resolve("launcher"))) {
+                found.add(data.get());
+            }
+        }
+        return found.size() == 1 ? found.iterator().next() : configured;
+    }
+
+    private static List<Agent> candidates(Path configured, Path proc) {
+        List<Agent> all = RunningAgents.all(proc);
         List<Agent> own = all.stream().filter(agent -> uses(agent, configured)).toList();
-        return (own.isEmpty() ? all : own).stream().map(Agent::arguments).toList();
+        return own.isEmpty() ? all : own;
     }
 
     static boolean uses(Agent agent, Path data) {
-        return ExplicitSettings.dataDirectory(agent.arguments())
-                .filter(its -> agent.means(its, data))
-                .isPresent();
+        Optional<Path> named = ExplicitSettings.dataDirectory(agent.arguments());
+        return named.isPresent() && agent.means(named.get(), data);
     }
 
-    /// The data directory in which the launcher that supervises a server keeps its recovery: that of the only agent
-    /// that runs here, if there is a recovery in it, else the configured one.
-    public static Path dataDirectory(Path configured, Path proc) {
-        List<Path> kept = RunningAgents.arguments(proc).stream()
-                .map(ExplicitSettings::dataDirectory)
-                .flatMap(Optional::stream)
-                .filter(data -> Files.isDirectory(data.resolve("launcher")))
-                .distinct()
-                .toList();
-        return kept.size() == 1 ? kept.getFirst() : configured;
+    private static Path configured(LauncherContext context) {
+        return context.settings().container().dataDirectory().value();
     }
 }

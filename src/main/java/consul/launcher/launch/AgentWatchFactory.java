@@ -1,4 +1,5 @@
 package consul.launcher.launch;
+import consul.launcher.config.Variables;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.ExplicitSettings;
@@ -54,8 +55,7 @@ final class AgentWatchFactory {
         this.context = context;
         this.settings = context.settings().with(plan.discovery().implied());
         this.log = context.log();
-        this.data = ExplicitSettings.dataDirectory(plan.agentArguments())
-                .orElse(settings.container().dataDirectory().value());
+        this.data = plan.dataDirectory();
     }
 
     AgentWatch create(ReadyFile readyFile) {
@@ -109,8 +109,8 @@ final class AgentWatchFactory {
 
     private OperatorCommand operatorCommand(ConsulClient client, Identity identity, SteadyClock clock) {
         Map<String, String> variables = new HashMap<>(plan.discovery().implied());
-        variables.put("CONSUL_HTTP_ADDR", client.address().toString());
-        variables.put("CONSUL_DATA_DIR", data.toString());
+        variables.put(Variables.CONSUL_HTTP_ADDR.name(), client.address().toString());
+        variables.put(Variables.CONSUL_DATA_DIR.name(), data.toString());
         Message.Assignment assignment = new Message.Assignment(
                 variables,
                 identity.instanceId().orElse(""),

@@ -52,9 +52,7 @@ public final class DataDirectory implements AutoCloseable {
         this.context = context;
         this.log = context.log();
         this.configured = context.settings().container().dataDirectory().value();
-        this.data = plan.keepsData()
-                ? ExplicitSettings.dataDirectory(plan.agentArguments()).orElse(configured)
-                : configured;
+        this.data = plan.dataDirectory();
     }
 
     /// Tries to get the directory for this launcher alone. Writes nothing but the lock, and may be repeated.
@@ -65,11 +63,14 @@ public final class DataDirectory implements AutoCloseable {
             return Optional.empty();
         }
         if (!lockSettled) {
-            Optional<String> launcher = lock(data, true);
-            if (launcher.isPresent()) {
-                return launcher.map(this::inUseBy);
-            }
-            lockSettled = true;
+            switch (DataDirectoryLock.take(data, context.clock().instant())) {
+case DataDirectoryLock.Taken(DataDirectoryLock lock) -> locks.add(lock);
+case DataDirectoryLock.Impossible(IOException why) -> warnOfMissingLock(why);
+case DataDirectoryLock.Held(String by) -> {
+return Optional.of(inUseBy(by.isEmpty() ? "another launcher" : "another launcher (" + by + ")"));
+}
+}
+lockSettled = true;
         }
         if (new PauseLock(data).isHeld()) {
             return Optional.of(inUseBy("the operator of an earlier launcher"));
@@ -88,8 +89,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Prepares the directory for this agent, after a successful [#claim].
     void takeOver() {
-        keepsReadiness = isSame(data, configured)
-                || (Files.isDirectory(configured) && lock(configured, false).isEmpty());
+        keepsReadiness = claimConfiguredDirectory();
         if (keepsReadiness) {
             forgetReadiness(configured);
         }
@@ -121,25 +121,27 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /// @param needed whether it matters that it can't be locked
-    /// @return the other launcher that holds it
-    private Optional<String> lock(Path directory, boolean needed) {
-        DataDirectoryLock.Attempt attempt =
-                DataDirectoryLock.take(directory, context.clock().instant());
-        if (attempt instanceof DataDirectoryLock.Held(String by)) {
-            return Optional.of("another launcher" + (by.isEmpty() ? "" : " (" + by + ")"));
+    /// Returns whether the ready file is this launcher's. If Consul has its data elsewhere, another launcher may use
+    /// the configured directory.
+    private boolean claimConfiguredDirectory() {
+        if (isSame(data, configured)) {
+            return true;
         }
+        if (!Files.isDirectory(configured)) {
+            return false;
+        }
+        DataDirectoryLock.Attempt attempt = DataDirectoryLock.take(configured, context.clock().instant());
         if (attempt instanceof DataDirectoryLock.Taken(DataDirectoryLock lock)) {
             locks.add(lock);
         }
-        if (attempt instanceof DataDirectoryLock.Impossible(IOException why)
-                && needed
-                && Files.isDirectory(directory)) {
-            log.warn("the data directory " + directory + " can't be locked (" + FileErrors.describe(why) + " for "
+        return !(attempt instanceof DataDirectoryLock.Held);
+    }
+
+    private void warnOfMissingLock(IOException why) {
+    if (Files.isDirectory(data)) {
+            log.warn("the data directory " + data + " can't be locked (" + FileErrors.describe(why) + " for "
                     + DataDirectoryLock.NAME + "): going on without; make sure that no other agent uses it, and that"
-                    + " the launcher may write there, which as root needs the capability DAC_OVERRIDE");
-        }
-        return Optional.empty();
+                    + " the launcher may write there, which as root needs the capability DAC_OVERRIDE"); }
     }
 
     /// An agent without a lock: started in exec mode or without a launcher, or left by one that was killed. Looked
@@ -155,7 +157,7 @@ public final class DataDirectory implements AutoCloseable {
                 .findFirst();
     }
 
-    /// No health check may take the readiness that a killed launcher left for this one's.
+    /// Deletes the ready file that a killed launcher may have left.
     private void forgetReadiness(Path directory) {
         try {
             new ReadyFile(directory, "", context.clock()).set(false);
@@ -166,7 +168,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// A quorum recovery that a kill cut off is settled before Consul looks at its files.
     private void settleRecovery() {
-        // What can't be seen isn't absent, but a launcher that may not look into the directory never wrote there.
+        // A launcher that may not look into the directory has never written there.
         if (!Files.isExecutable(data)) {
             return;
         }
@@ -191,7 +193,7 @@ public final class DataDirectory implements AutoCloseable {
             try {
                 new NewServerMark(data).write(Instant.parse(since.value()));
             } catch (IOException e) {
-                log.warn("that this server is new can't be kept, and is forgotten when it is restarted: "
+                log.warn("can't record that this server is new, so a restart forgets it:  "
                         + e.getMessage());
             }
         }
@@ -201,16 +203,16 @@ public final class DataDirectory implements AutoCloseable {
     /// isn't known.
     public static Optional<Problem> foreignOwner(Path data, Identity identity) {
         String self = identity.instanceId().orElse("");
-        return (self.isEmpty() ? Optional.<String>empty() : readOwner(data.resolve("launcher/owner")))
-                .filter(owner -> !owner.equals(self))
-                .map(owner -> new Problem(
+        String owner = readOwner(data.resolve(RecoveryFiles.OWNER)).orElse(self);
+if (self.isEmpty() || owner.equals(self)) { return Optional.empty(); }
+return Optional.of(new Problem(
                         "the data in " + data + " is that of " + owner + ", and this is " + self
                                 + ": if it came with a machine image or a snapshot, two agents have the same node id",
                         "stop this agent, empty " + data + " here and in the image, and start it again; if the data was"
                                 + " moved on purpose, write " + self + " into " + data.resolve("launcher/owner")));
     }
 
-    /// Consul's user may write there: what is a link or no instance id is neither followed nor shown.
+    /// Consul's user may write this file, so a link isn't followed, and only an instance id is returned.
     private static Optional<String> readOwner(Path file) {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();

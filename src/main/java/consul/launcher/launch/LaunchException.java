@@ -10,13 +10,13 @@ public final class LaunchException extends RuntimeException {
 
     public static final int FAILED = 1;
 
-    // Of sysexits.h.
+    // Exit codes from sysexits.h.
     public static final int USAGE = 64;
     public static final int UNAVAILABLE = 69;
     public static final int INTERNAL = 70;
     public static final int CONFIGURATION = 78;
 
-    // Of a shell.
+    // A shell's exit codes for a command that it can't run.
     static final int NOT_EXECUTABLE = 126;
     static final int NOT_FOUND = 127;
 

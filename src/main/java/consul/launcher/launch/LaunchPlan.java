@@ -9,6 +9,8 @@ import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
 import consul.launcher.metadata.Identity;
 import consul.launcher.process.ExecCommand;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,9 +24,12 @@ import java.util.stream.Collectors;
 /// @param execution what is run in the end
 /// @param identity of this instance, as far as it was asked for
 /// @param discovery how the agent finds its cluster
+/// @param settingsWarnings what probably isn't meant, or won't work
+/// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
 public record LaunchPlan(
         boolean startsAgent,
         Optional<AgentRole> role,
+        Path dataDirectory,
         ContainerSettings.Mode mode,
         List<String> program,
         List<Flag> flags,
@@ -34,10 +39,29 @@ public record LaunchPlan(
         Identity identity,
         Discovery discovery,
         List<String> notes,
-        List<String> warnings) {
+        List<String> settingsWarnings,
+        Optional<String> refusalToRejoin)
+        implements PlanResult {
+
+    @Override
+    public List<LaunchProblem> problems() {
+        return List.of();
+    }
+
+    @Override
+    public LaunchPlan orThrow() {
+        return this;
+    }
+
+    /// All warnings, for the log and for `plan`.
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(settingsWarnings);
+        refusalToRejoin.ifPresent(warnings::add);
+        return warnings;
+    }
 
     /// Whether it is an agent whose data outlives it.
-    boolean keepsData() {
+    public boolean keepsData() {
         return role.isPresent() && role.get() != AgentRole.DEV;
     }
 
@@ -53,10 +77,11 @@ public record LaunchPlan(
     }
 
     public static String shown(List<String> words) {
-        return words.stream()
-                .map(word -> word.isEmpty() || word.chars().anyMatch(c -> c <= ' ' || c == '"' || c == '\'')
-                        ? "'" + word + "'"
-                        : word)
-                .collect(Collectors.joining(" "));
+        return words.stream().map(LaunchPlan::quoted).collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String word) {
+        boolean needsQuotes = word.isEmpty() || word.chars().anyMatch(c -> c <= ' ' || c == '"' || c == '\'');
+        return needsQuotes ? "'" + word + "'" : word;
     }
 }

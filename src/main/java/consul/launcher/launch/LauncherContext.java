@@ -4,6 +4,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.Log;
 import consul.launcher.config.Settings;
 import consul.launcher.container.CommandRunner;
+import consul.launcher.container.ProcessCredentials;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.IdentityResolver;
 import consul.launcher.process.ExecCommand;
@@ -26,7 +27,8 @@ import java.util.Optional;
 /// What a subcommand uses from outside: settings, streams, clock, files, processes and metadata. Tests replace it.
 ///
 /// @param out for what was asked for, such as a plan; everything else is logged, on stderr
-/// @param proc `/proc` but for tests, as `etc`
+/// @param proc `/proc`, or a test's directory
+/// @param etc `/etc`, or a test's directory
 public record LauncherContext(
         Settings settings,
         InputStream in,
@@ -38,7 +40,7 @@ public record LauncherContext(
         CommandRunner runner,
         IdentityLookup metadata) {
 
-    /// The descriptor that the starter script reads; only set if it does.
+    /// The variable that names the file descriptor from which the starter script reads the command to run.
     private static final String DECISION = "CONSUL_LAUNCHER_DECISION";
 
     public static LauncherContext real(Environment environment) {
@@ -57,6 +59,11 @@ public record LauncherContext(
     /// Not System.out: its encoding depends on the locale, and Consul's output is UTF-8.
     private static PrintStream stdout() {
         return new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+    }
+
+    /// The user and the capabilities of the launcher itself.
+    ProcessCredentials credentials() {
+        return ProcessCredentials.read(proc.resolve("self/status"));
     }
 
     /// Prints what was asked for, and returns exit code 0.

@@ -10,9 +10,7 @@ import consul.launcher.config.Settings;
 import consul.launcher.config.SnapshotSettings;
 import java.util.List;
 
-/// What a launch plan says of lifecycle hooks, quorum recovery and snapshots: what the launcher does about them beside
-/// Consul, and which
-/// of their settings have no effect.
+/// The plan's notes on lifecycle hooks, quorum recovery and snapshots, and its warnings about settings without effect.
 public final class WatchNotes {
 
     private WatchNotes() {}

@@ -163,6 +163,22 @@ final class DoctorTest {
                 List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), AgentLocator.running(context));
     }
 
+    /// The launcher's `-data-dir` beats `data_dir` in a file.
+    @Test
+    void checksTheServerMetadataInTheDirectoryThatConsulWillUse() throws IOException {
+        change("CONSUL_SERVER=true BOOTSTRAP_EXPECT=3");
+        Files.writeString(home.resolve("config/data.json"), "{\"data_dir\": \"/unused\"}");
+        Files.writeString(home.resolve("data/server_metadata.json"), "{");
+        doctor();
+        assertTrue(said().contains("server_metadata.json is damaged"), this::said);
+    }
+
+    @Test
+    void takesNoWarningForAProblemBecauseOfAFileNameInIt() throws IOException {
+        Files.writeString(home.resolve("config/server_metadata.json"), "{");
+        assertEquals(0, doctor(), this::said);
+    }
+
     @Test
     void looksAtTheDataDirectoryOfTheArguments() {
         change("CONSUL_DATA_DIR=HOME/proc/self/status");

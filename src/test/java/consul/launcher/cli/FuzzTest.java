@@ -147,6 +147,7 @@ final class FuzzTest {
         if (exitCode == 0) {
             List<String> argv = new LaunchPlanner(context)
                     .plan(each.arguments())
+                    .orThrow()
                     .execution()
                     .words();
             JsonNode plan = JSON.readTree(line.out.toString());

@@ -76,7 +76,7 @@ class AgentCommandBuilderTest {
         Draft draft = Draft.of(line);
 
         assertEquals(List.of(), draft.problems());
-        assertEquals(role, draft.builder().role().orElse(null));
+        assertEquals(role, draft.definition().role().orElse(null));
         assertEquals(
                 derived.replace("WHO", "-node=i-1 -advertise=10.0.0.5")
                         .replace("META", "-node-meta=availability-zone:eu-west-1a -node-meta=instance-id:i-1"),
@@ -139,7 +139,7 @@ class AgentCommandBuilderTest {
     void asksOnlyForWhatIsMissing(String line, String wanted) {
         assertEquals(
                 wanted,
-                new TreeSet<>(Draft.of(line).builder().wanted()).toString().replace(" ", ""));
+                new TreeSet<>(Draft.of(line).definition().wanted()).toString().replace(" ", ""));
     }
 
     @Test
@@ -234,9 +234,8 @@ class AgentCommandBuilderTest {
         String derived = Draft.of("data=none agent").derived();
 
         assertTrue(derived.contains("-node=i-1 -node-id=11111111-1111-1111-1111-111111111111 -advertise"), derived);
-        assertEquals("01234567-89ab-cdef-0012-3456789abcde", AgentCommandBuilder.nodeId("i-0123456789abcdef0"));
-        assertEquals(
-                "158d1c80-83dd-49d6-b527-399fd6414f5c", AgentCommandBuilder.nodeId("158d1c8083dd49d6b527399fd6414f5c"));
+        assertEquals("01234567-89ab-cdef-0012-3456789abcde", NodeFlags.nodeId("i-0123456789abcdef0"));
+        assertEquals("158d1c80-83dd-49d6-b527-399fd6414f5c", NodeFlags.nodeId("158d1c8083dd49d6b527399fd6414f5c"));
     }
 
     /// A server that lost its data must not vote as the one that had it.
@@ -257,7 +256,7 @@ class AgentCommandBuilderTest {
     @Test
     void passesNothingThatIsNotKnown() {
         Draft draft = Draft.of("TAG_KEY=a TAG_VALUE=b agent");
-        AgentCommandBuilder builder = draft.builder();
+        AgentDefinition definition = draft.definition();
 
         assertEquals(
                 List.of(
@@ -266,7 +265,7 @@ class AgentCommandBuilderTest {
                         "-retry-join",
                         "provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4",
                         "-client=0.0.0.0"),
-                Draft.words(draft.complete(builder, Identity.unknown())));
+                Draft.words(draft.complete(definition, Identity.unknown())));
         assertEquals(
                 List.of(
                         "-node not passed: no source knows this instance's name, so Consul takes its host name",
@@ -284,7 +283,7 @@ class AgentCommandBuilderTest {
                 Map.of(),
                 NetworkMode.UNKNOWN);
         Draft draft = Draft.of("TAG_KEY=a TAG_VALUE=b agent");
-        List<String> words = Draft.words(draft.complete(draft.builder(), identity));
+        List<String> words = Draft.words(draft.complete(draft.definition(), identity));
 
         assertTrue(words.contains("-advertise=2001:db8::1"), words::toString);
         assertTrue(
@@ -314,8 +313,8 @@ class AgentCommandBuilderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            CONSUL_SERVER=true BOOTSTRAP_EXPECT=2 agent | an even number of servers (2) bears no more failures than 1; use an odd one
-            agent -server -bootstrap-expect 4 | an even number of servers (4) bears no more failures than 3; use an odd one
+            CONSUL_SERVER=true BOOTSTRAP_EXPECT=2 agent | 2 servers survive no more failures than 1: use an odd number
+            agent -server -bootstrap-expect 4 | 4 servers survive no more failures than 3: use an odd number
             CONSUL_CLIENT='-client=a b' agent | word 2 of CONSUL_CLIENT is no flag, so Consul refuses it, and reads none behind it; put quotes around a value with blanks: -client='a b'
             agent -client=x true | word 2 after agent is no flag, so Consul refuses it, and reads none behind it; switches are written as -server=true
             # servers that only join
@@ -388,6 +387,6 @@ class AgentCommandBuilderTest {
         "false, agent -config-file=/unreadable.json",
     })
     void knowsAClientWithoutServers(boolean alone, String line) {
-        assertEquals(alone, Draft.of(line).builder().isAlone());
+        assertEquals(alone, Draft.of(line).definition().isAlone());
     }
 }

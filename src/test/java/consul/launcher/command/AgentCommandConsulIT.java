@@ -89,7 +89,7 @@ class AgentCommandConsulIT {
         JsonNode self = runs(draft, address);
 
         assertEquals("fragment", self.at("/Config/NodeName").asText());
-        assertEquals(AgentRole.CLIENT, draft.builder().role().orElseThrow());
+        assertEquals(AgentRole.CLIENT, draft.definition().role().orElseThrow());
     }
 
     /// Runs the command until its agent answers, and returns what it says of itself.

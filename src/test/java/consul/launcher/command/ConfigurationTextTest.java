@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.command.ConfigurationText.Format;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,10 @@ class ConfigurationTextTest {
             """)
     void readsHcl(String text, String expected) throws ParseException {
         assertEquals(
-                expected, ConfigurationText.read(text.replace('~', '\n'), true).get("node_name"));
+                expected,
+                ConfigurationText.read(text.replace('~', '\n'), Format.HCL)
+                        .values()
+                        .get("node_name"));
     }
 
     /// HCL's parser of JSON takes commas too many, and ignores the rest where one is missing.
@@ -59,7 +63,8 @@ class ConfigurationTextTest {
             {"server": false, "node_name": null, "server": true} | {server=true}
             """)
     void readsJsonInHclAsConsulDoes(String text, String expected) throws ParseException {
-        assertEquals(expected, new TreeMap<>(ConfigurationText.read(text, true)).toString());
+        assertEquals(
+                expected, new TreeMap<>(ConfigurationText.read(text, Format.HCL).values()).toString());
     }
 
     @ParameterizedTest
@@ -86,7 +91,7 @@ class ConfigurationTextTest {
             """)
     void saysWhereHclIsBroken(String text, String expected) {
         ParseException e =
-                assertThrows(ParseException.class, () -> ConfigurationText.read(text.replace('~', '\n'), true));
+                assertThrows(ParseException.class, () -> ConfigurationText.read(text.replace('~', '\n'), Format.HCL));
 
         assertEquals(expected, e.getMessage());
     }
@@ -99,7 +104,8 @@ class ConfigurationTextTest {
     void readsObjectsAndLists(String format, String text) throws ParseException {
         assertEquals(
                 Map.of("node_meta.Rack", "a", "node_meta.rack", "b", "ports.http", "1", "retry_join", "c"),
-                ConfigurationText.read(text.replace('~', '\n'), format.equals("hcl")));
+                ConfigurationText.read(text.replace('~', '\n'), format.equals("hcl") ? Format.HCL : Format.JSON)
+                        .values());
     }
 
     @ParameterizedTest
@@ -110,7 +116,7 @@ class ConfigurationTextTest {
             {"server": { | line 1, column 13: the text ends before everything opened is closed
             """)
     void saysWhereJsonIsBroken(String text, String expected) {
-        ParseException e = assertThrows(ParseException.class, () -> ConfigurationText.read(text, false));
+        ParseException e = assertThrows(ParseException.class, () -> ConfigurationText.read(text, Format.JSON));
 
         assertEquals(expected, e.getMessage());
     }
@@ -118,8 +124,8 @@ class ConfigurationTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"a { ", "a = [", "{\"a\": ", "{\"a\": ["})
     void refusesNestingThatWouldEndInAnOverflow(String opening) {
-        assertThrows(ParseException.class, () -> ConfigurationText.read(opening.repeat(100_000), true));
-        assertThrows(ParseException.class, () -> ConfigurationText.read(opening.repeat(100_000), false));
+        assertThrows(ParseException.class, () -> ConfigurationText.read(opening.repeat(100_000), Format.HCL));
+        assertThrows(ParseException.class, () -> ConfigurationText.read(opening.repeat(100_000), Format.JSON));
     }
 
     @ParameterizedTest
@@ -127,7 +133,7 @@ class ConfigurationTextTest {
         "3, 3", "3.0, 3", "3e0, 3", "0x3, 3", "03, 3", "0, 0", "-1, -1", "0.0, 0", "3.5,", "'',", "x,", "1e99,", "0x,"
     })
     void readsWholeNumbersAsFilesWriteThem(String text, Integer expected) {
-        assertEquals(Optional.ofNullable(expected), ServerFlags.wholeNumber(text));
+        assertEquals(Optional.ofNullable(expected), ConfigurationText.wholeNumber(text));
     }
 
     @Test
@@ -142,7 +148,7 @@ class ConfigurationTextTest {
             }
             for (boolean hcl : new boolean[] {true, false}) {
                 try {
-                    ConfigurationText.read(text.toString(), hcl);
+                    ConfigurationText.read(text.toString(), hcl ? Format.HCL : Format.JSON);
                 } catch (ParseException e) {
                     assertTrue(String.valueOf(e.getMessage()).contains(": "), text::toString);
                 }

@@ -63,52 +63,40 @@ final class Draft {
         return this;
     }
 
-    AgentCommandBuilder builder() {
+    AgentDefinition definition() {
         diagnostics = new Diagnostics();
         Environment environment = new Environment(variables);
         List<Flag> addressFlags = Stream.of("CONSUL_BIND", "CONSUL_CLIENT")
                 .filter(variables::containsKey)
                 .map(name -> new Flag(WordSplitter.split(variables.getOrDefault(name, "")), Origin.variable(name)))
                 .toList();
-        return new AgentCommandBuilder(
+        AgentDefinition agent = new AgentDefinition(
                 AgentSettings.from(environment),
-                ExplicitSettings.read(
-                        arguments,
-                        addressFlags,
-                        directory,
-                        environment.get("CONSUL_LOCAL_CONFIG"),
-                        diagnostics.problems()::add),
-                diagnostics);
+                ExplicitSettings.read(arguments, addressFlags, directory, environment.get("CONSUL_LOCAL_CONFIG")));
+        new DefinitionCheck(agent, diagnostics).run();
+        return agent;
     }
 
     /// What stops it, one line each.
     List<String> problems() {
-        builder();
+        definition();
         return diagnostics.problems().stream().map(Problem::line).toList();
     }
 
     List<Flag> flags() {
-        return complete(builder(), identity(variables.getOrDefault("network", "UNKNOWN")));
+        return complete(definition(), identity(variables.getOrDefault("network", "UNKNOWN")));
     }
 
-    List<Flag> complete(AgentCommandBuilder builder, Identity identity) {
+    List<Flag> complete(AgentDefinition definition, Identity identity) {
         List<Flag> directories = List.of(
                 Flag.of(Origin.byDefault("CONSUL_DATA_DIR"), "-data-dir=D"),
                 Flag.of(Origin.byDefault("CONSUL_CONFIG_DIR"), "-config-dir=C"));
         List<String> here = List.of(variables.getOrDefault("here", "10.0.0.5").split(","));
         List<String> cards = List.of(variables.getOrDefault("card", "none").split(","));
         boolean hasNodeId = !variables.containsKey("data");
-        return builder.complete(
-                directories,
-                Map.of(),
-                identity,
-                new AgentCommandBuilder.Host(
-                        here::contains,
-                        cards::contains,
-                        hasNodeId,
-                        "host",
-                        Path.of("/nowhere/consul/data"),
-                        List.of()));
+        Host host = new Host(
+                here::contains, cards::contains, hasNodeId, "host", Path.of("/nowhere/consul/data"), List.of());
+        return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
 
     List<String> warnings() {
@@ -121,7 +109,7 @@ final class Draft {
         return diagnostics.notes();
     }
 
-    /// What was said since the last call of [#builder].
+    /// What was said since the last call of [#definition].
     Diagnostics diagnostics() {
         return diagnostics;
     }

@@ -31,8 +31,7 @@ class ExplicitSettingsTest {
                         Flag.of(Origin.variable("CONSUL_BIND"), "-c=3", "-d=3"),
                         Flag.of(Origin.variable("CONSUL_CLIENT"), "-d=3")),
                 directory,
-                Optional.empty(),
-                _ -> {});
+                Optional.empty());
 
         assertEquals(new Setting("1", "a in " + directory.resolve("10.json")), find(settings, "a"));
         assertEquals(new Setting("2", "b in " + directory.resolve("9.hcl")), find(settings, "b"));
@@ -52,16 +51,16 @@ class ExplicitSettingsTest {
         write("launcher-secrets.json", "{\"c\": \"an earlier start's\"}");
         Optional<String> localJson = Optional.of(variable).filter(text -> !text.equals("own"));
 
-        ExplicitSettings settings = ExplicitSettings.read(
-                List.of("-config-dir", directory.toString()), List.of(), directory, localJson, _ -> {});
+        ExplicitSettings settings =
+                ExplicitSettings.read(List.of("-config-dir", directory.toString()), List.of(), directory, localJson);
 
         assertEquals(expected, value(settings, "a") + " " + value(settings, "b") + " " + value(settings, "c"));
     }
 
     @Test
     void readsTheVariableBeforeTheDirectoryExists() {
-        ExplicitSettings settings = ExplicitSettings.read(
-                List.of(), List.of(), directory.resolve("none"), Optional.of("{\"a\": 1}"), _ -> {});
+        ExplicitSettings settings =
+                ExplicitSettings.read(List.of(), List.of(), directory.resolve("none"), Optional.of("{\"a\": 1}"));
 
         assertEquals(new Setting("1", "a in CONSUL_LOCAL_CONFIG"), find(settings, "a"));
         assertTrue(settings.isComplete());
@@ -166,7 +165,7 @@ class ExplicitSettingsTest {
         assertEquals(1, draft.warnings().size());
         String warning = draft.warnings().getFirst();
         assertTrue(warning.contains("a.json could not be read: line 1") && warning.contains("b.json"), warning);
-        assertTrue(draft.builder().wanted().isEmpty());
+        assertTrue(draft.definition().wanted().isEmpty());
     }
 
     /// The second is what Consul calls deprecated, and reads.
@@ -180,8 +179,8 @@ class ExplicitSettingsTest {
     void keepsASecretOfTheUsersOwn(String secret, String key) {
         Draft draft = Draft.of("agent").file(directory, "a.json", "{\"" + key + "\": \"HUNTER2\"}");
 
-        assertFalse(draft.builder().passesSecret(secret, "CONSUL_X"));
-        assertTrue(Draft.of("agent").builder().passesSecret(secret, "CONSUL_X"));
+        assertFalse(draft.definition().passesSecret(secret, "CONSUL_X", draft.diagnostics()));
+        assertTrue(Draft.of("agent").definition().passesSecret(secret, "CONSUL_X", new Diagnostics()));
     }
 
     private void write(String name, String text) throws IOException {
@@ -189,7 +188,7 @@ class ExplicitSettingsTest {
     }
 
     private ExplicitSettings read(String... arguments) {
-        return ExplicitSettings.read(List.of(arguments), List.of(), directory, Optional.empty(), _ -> {});
+        return ExplicitSettings.read(List.of(arguments), List.of(), directory, Optional.empty());
     }
 
     private static Setting find(ExplicitSettings settings, String name) {

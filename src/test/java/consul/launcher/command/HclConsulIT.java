@@ -2,6 +2,7 @@ package consul.launcher.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.command.ConfigurationText.Format;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
@@ -65,7 +66,7 @@ class HclConsulIT {
 
     private static boolean reads(String hcl) {
         try {
-            ConfigurationText.read(hcl, true);
+            ConfigurationText.read(hcl, Format.HCL);
             return true;
         } catch (ParseException e) {
             return false;

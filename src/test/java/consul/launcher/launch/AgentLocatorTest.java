@@ -47,6 +47,19 @@ final class AgentLocatorTest {
     }
 
     @Test
+    void prefersTheAgentWithTheConfiguredDirectoryToAnotherWithALauncher() throws IOException {
+        Path configured = Files.createDirectories(directory.resolve("configured"));
+        Files.createDirectories(directory.resolve("other/launcher"));
+        for (String name : List.of("configured", "other")) {
+            Path process = Files.createDirectories(directory.resolve("proc/" + name.length()));
+            Files.createSymbolicLink(process.resolve("root"), Path.of("/"));
+            Files.writeString(process.resolve("cmdline"), "consul\0agent\0-data-dir=" + directory.resolve(name) + "\0");
+        }
+
+        assertEquals(configured, AgentLocator.dataDirectory(configured, directory.resolve("proc")));
+    }
+
+    @Test
     void choosesNoAgentWhoseClusterIsReplacedWhereSeveralRun() {
         List<List<String>> two = List.of(List.of("-client=10.0.0.1"), List.of("-client=10.0.0.2"));
         ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()));

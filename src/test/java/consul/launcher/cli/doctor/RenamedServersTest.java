@@ -1,4 +1,4 @@
-package consul.launcher.cli;
+package consul.launcher.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package consul.launcher.cli;
+package consul.launcher.cli.doctor;
 
 import consul.launcher.config.Problem;
 import consul.launcher.consul.Member;

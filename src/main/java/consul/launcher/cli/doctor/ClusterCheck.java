@@ -1,0 +1,64 @@
+package consul.launcher.cli.doctor;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.health.Feature;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.Problem;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.AclRule;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+
+import consul.launcher.operator.recovery.CoverageCheck;
+import java.util.List;
+import java.util.Set;
+
+/// Checks what needs a leader: the members, the ACL token, and whether a lost quorum could be recovered.
+record ClusterCheck(ConsulClient agent, DoctorReport report) {
+
+    void run(AgentRole role, Settings settings) {
+        if (role == AgentRole.SERVER) {
+            checkMembers();
+        }
+        Set<Feature> features = Feature.of(role, settings);
+        if (!features.isEmpty()) {
+            checkToken(features);
+        }
+        if (features.contains(Feature.RECOVERY) && settings.recovery().tag().isPresent()) {
+            checkRecovery();
+        }
+    }
+
+    private void checkMembers() {
+        if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)) {
+            RenamedServers.problems(members).forEach(problem -> report.problem("members", problem));
+        }
+    }
+
+    private void checkToken(Set<Feature> features) {
+        String node = agent.self() instanceof ApiAnswer.Ok(AgentSelf self) ? self.nodeName() : "";
+        ApiAnswer<Set<AclRule>> answer = agent.lacking(Feature.rules(features), node);
+        if (answer instanceof ApiAnswer.Ok(Set<AclRule> lacking)) {
+            if (lacking.isEmpty()) {
+                report.ok("token", "has the ACL rules that the launcher needs, or there are no ACLs");
+            } else {
+                report.problem("token", Feature.withoutRules(features, lacking), Feature.REMEDY);
+            }
+        } else if (answer instanceof ApiAnswer.Denied<?>) {
+            report.problem("token", Feature.withUnknownToken(features), Feature.REMEDY);
+        } else {
+            report.skipped("token", "its ACL rules can't be looked at: " + answer.describe());
+        }
+    }
+
+    private void checkRecovery() {
+        ApiAnswer<List<Problem>> answer = new CoverageCheck(new ConsulAgents(agent, agent::at)).problems();
+        if (answer instanceof ApiAnswer.Ok(List<Problem> problems)) {
+            report.problemsOrOk("recovery", problems, "every server answers, and its EC2 instance is known");
+        } else {
+            report.skipped("recovery", "the servers can't be listed: " + answer.describe());
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package consul.launcher.command;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Facts about this machine that derived flags depend on.
+///
+/// @param hasAddress whether an address is on one of this network namespace's interfaces
+/// @param hasCard whether an address is a network card's, as on the host's network
+/// @param hasNodeId whether the data directory has a node id
+/// @param name the host name
+/// @param data the agent's data directory
+/// @param foundServers the addresses that the launcher found by the tag, where Consul can't ask EC2 from here
+public record Host(
+        Predicate<String> hasAddress,
+        Predicate<String> hasCard,
+        boolean hasNodeId,
+        String name,
+        Path data,
+        List<String> foundServers) {}

@@ -1,0 +1,99 @@
+package consul.launcher.command;
+
+import consul.launcher.command.ExplicitSettings.Setting;
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.IpAddress;
+import consul.launcher.config.Origin;
+import consul.launcher.config.Sourced;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.NetworkMode;
+import java.util.List;
+import java.util.Optional;
+
+/// Derives `-advertise` and `-client`.
+record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnostics diagnostics) {
+
+    /// The address that others know this agent by, or a template for it; empty if the launcher doesn't know it.
+    String advertisedAddress() {
+        Optional<Setting> given = agent.explicit().find(ConsulOption.ADVERTISE);
+        if (given.isPresent()) {
+            return given.get().value();
+        }
+        if (!agent.explicit().isComplete()) {
+            return "";
+        }
+        Optional<Setting> bind = advertisedBind();
+        if (bind.isPresent()) {
+            return bind.get().value();
+        }
+        return identity.address().map(Sourced::value).orElse("");
+    }
+
+    /// The bind address, if Consul is to advertise it. On the host's network the agent listens nowhere else. On a
+    /// bridge it is the container's own address, which other hosts can't reach.
+    private Optional<Setting> advertisedBind() {
+        if (isOnBridge()) {
+            return Optional.empty();
+        }
+        return agent.explicit().find(ConsulOption.BIND).filter(bind -> Addresses.isReachable(bind.value()));
+    }
+
+    private boolean isOnBridge() {
+        Optional<Sourced<String>> address = identity.address();
+        return address.isPresent() && !host.hasAddress().test(address.get().value());
+    }
+
+    List<Flag> advertise() {
+        if (identity.address().isEmpty()) {
+            diagnostics.note("-advertise not passed: no source knows this instance's address, so Consul chooses one");
+            return List.of();
+        }
+        Sourced<String> address = identity.address().get();
+        Optional<Setting> bind = advertisedBind();
+        if (bind.isPresent()) {
+            diagnostics.note("-advertise from metadata not passed: Consul advertises its bind address, "
+                    + bind.get().by());
+            warnIfTagLeadsElsewhere(address.value(), bind.get());
+            return List.of();
+        }
+        // A task needs no warning: ECS never gives two tasks the same ports of an instance.
+        if (isOnBridge() && !agent.variables().ecsTask()) {
+            diagnostics.warn(
+                    "the instance's address " + address.value() + " is on no network interface here, as in a container"
+                            + " on a bridge: one agent of an instance can run so, with its ports published; run it on the"
+                            + " host's network (--network host), or give each of several -node= and -advertise= of its own");
+        }
+        return List.of(Flag.of(address.origin(), "-advertise=" + address.value()));
+    }
+
+    /// A search by tag finds the instance's first private IPv4 address, or its IPv6 addresses.
+    private void warnIfTagLeadsElsewhere(String address, Setting bind) {
+        boolean bindsElsewhere =
+                IpAddress.parse(bind.value()).isPresent() && !bind.value().equals(address);
+        if (agent.isServer() && agent.joinsByTagOnly() && bindsElsewhere) {
+            diagnostics.warn("TAG_KEY and TAG_VALUE lead other agents to " + address
+                    + ", the instance's first address, where this server doesn't listen (" + bind.by()
+                    + "): bind to that, or give what leads to the servers in " + AgentSettings.RETRY_JOIN);
+        }
+    }
+
+    List<Flag> client() {
+        // With host networking, 0.0.0.0 would open a client's API on the instance's address.
+        if (agent.isClient() && usesHostNetwork()) {
+            diagnostics.note("-client not passed: with host networking a client's API stays on 127.0.0.1");
+            return List.of();
+        }
+        if (agent.isClient() && agent.variables().ecsTask() && identity.networkMode() == NetworkMode.UNKNOWN) {
+            diagnostics.warn("-client=0.0.0.0, though whether this task uses host networking isn't known; give"
+                    + " -client=127.0.0.1 if it does");
+        }
+        return List.of(Flag.of(Origin.byDefault("every interface of the container"), "-client=0.0.0.0"));
+    }
+
+    private boolean usesHostNetwork() {
+        if (identity.networkMode() == NetworkMode.UNKNOWN) {
+            return host.hasCard().test(advertisedAddress());
+        }
+        return identity.networkMode() == NetworkMode.HOST;
+    }
+}

@@ -1,0 +1,58 @@
+package consul.launcher.command;
+
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.LeaveMode;
+import consul.launcher.config.Origin;
+import java.util.List;
+import java.util.Optional;
+
+/// Derives `-server`, `-ui`, `-bootstrap-expect` and `leave_on_terminate`.
+record RoleFlags(AgentDefinition agent) {
+
+    List<Flag> server() {
+        if (!agent.isServer()) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.variable(AgentSettings.SERVER), "-server"));
+    }
+
+    List<Flag> ui() {
+        if (!agent.variables().ui().orElse(false)) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.variable(AgentSettings.UI), "-ui"));
+    }
+
+    List<Flag> uiOfServer() {
+        if (!agent.isServer() || agent.variables().ui().isPresent()) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.byDefault("a server has it"), "-ui"));
+    }
+
+    /// Left out beside `-bootstrap`, since Consul takes only one of the two.
+    List<Flag> bootstrapExpect() {
+        Optional<Integer> servers = agent.variables().bootstrapExpect();
+        boolean bootstrapsAlone = agent.explicit().bootstrap().isPresent();
+        if (servers.isEmpty() || bootstrapsAlone || !agent.mayBeServer()) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.variable(AgentSettings.BOOTSTRAP_EXPECT), "-bootstrap-expect=" + servers.get()));
+    }
+
+    /// By default a client leaves on SIGTERM and a server stays a member. Only `-hcl` can change that: it has no flag.
+    List<Flag> leaveOnTerminate() {
+        LeaveMode mode = agent.variables().leave();
+        boolean leaves = mode == LeaveMode.ALWAYS;
+        boolean isDefault = agent.explicit().isComplete() && leaves == agent.isClient();
+        if (mode == LeaveMode.AUTO || isDefault) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.variable(AgentSettings.LEAVE), "-hcl=leave_on_terminate=" + leaves));
+    }
+
+    /// The note for an overridden `CONSUL_LEAVE`; none if it makes no flag anyway.
+    List<String> unusedLeave() {
+        return leaveOnTerminate().isEmpty() ? List.of() : List.of(AgentSettings.LEAVE + " not passed on");
+    }
+}

@@ -1,0 +1,113 @@
+package consul.launcher.launch;
+
+import consul.launcher.command.AgentDefinition;
+import consul.launcher.command.Diagnostics;
+import consul.launcher.command.Discovery;
+import consul.launcher.command.ExplicitSettings;
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.ContainerSettings.Mode;
+import consul.launcher.config.Environment;
+import consul.launcher.config.SecretSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.Privileges;
+import consul.launcher.container.SetupPlanner;
+import consul.launcher.metadata.Identity;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Plans a command that gets no flag from the launcher.
+final class GivenCommandPlanner {
+
+    private final LauncherContext context;
+    private final Settings settings;
+    private final ContainerCommand command;
+    private final Findings findings;
+    private final Diagnostics diagnostics;
+    private final ContainerPlanner container;
+
+    GivenCommandPlanner(LauncherContext context, ContainerCommand command, Findings findings) {
+        this.context = context;
+        this.settings = context.settings();
+        this.command = command;
+        this.findings = findings;
+        this.diagnostics = findings.diagnostics();
+        this.container = new ContainerPlanner(context, command, findings);
+    }
+
+    /// `consul agent …`: an agent whose command line is the user's alone.
+    PlanResult planAgent() {
+        AgentSettings noVariables = AgentSettings.from(new Environment(Map.of()));
+        var agent = new AgentDefinition(noVariables, ExplicitSettings.of(command.flags()));
+        Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
+        if (agent.isClusterMember()) {
+            warnOfUnusedVariables();
+        }
+
+        Privileges user = container.user();
+        ContainerPlanner.DataLocation location = container.dataLocation(List.of());
+        Path data = location.directory();
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, List.of());
+        if (findings.hasProblems()) {
+            return findings.refuse(agent.role(), data, discovery);
+        }
+
+        Settings cluster = settings.with(discovery.implied());
+        new AgentAdvice(agent, user, diagnostics).addGeneral(cluster, context.credentials());
+        return new LaunchPlan(
+                /* startsAgent= */ true,
+                agent.role(),
+                data,
+                settings.container().mode(),
+                command.words(),
+                /* flags= */ List.of(),
+                user,
+                setup.steps(),
+                ContainerPlanner.execution(user, command.added(), command.given()),
+                Identity.unknown(),
+                discovery,
+                diagnostics.notes(),
+                diagnostics.warnings(),
+                agent.refusalToRejoin(data, context.clock().instant()));
+    }
+
+    /// Another command of Consul, or another program. It always takes the launcher's place.
+    PlanResult planOther() {
+        Privileges user = container.user();
+        Path data = container.dataLocation(List.of()).directory();
+        SetupPlanner.Plan setup = container.setupForOtherCommand(user);
+        if (findings.hasProblems()) {
+            return findings.refuse(Optional.empty(), data, Discovery.NONE);
+        }
+        return new LaunchPlan(
+                /* startsAgent= */ false,
+                /* role= */ Optional.empty(),
+                data,
+                Mode.EXEC,
+                command.words(),
+                /* flags= */ List.of(),
+                user,
+                setup.steps(),
+                ContainerPlanner.execution(user, command.added(), command.given()),
+                Identity.unknown(),
+                Discovery.NONE,
+                diagnostics.notes(),
+                diagnostics.warnings(),
+                /* refusalToRejoin= */ Optional.empty());
+    }
+
+    private void warnOfUnusedVariables() {
+        Environment environment = settings.environment();
+        List<String> names = new ArrayList<>(environment.present(
+                "CONSUL_BIND", "CONSUL_BIND_INTERFACE", "CONSUL_CLIENT", "CONSUL_CLIENT_INTERFACE"));
+        names.addAll(settings.agent().names());
+        names.addAll(SecretSettings.names(environment));
+        if (!names.isEmpty()) {
+            diagnostics.warn("a command that begins with 'consul agent' gets no flag from variables; not passed to"
+                    + " Consul: " + String.join(", ", names) + "; begin it with 'agent' to have them passed");
+        }
+    }
+}
