@@ -14,7 +14,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        // System.exit first sets up a logger, which would delay Consul by 10 ms in exec mode.
+        // No shutdown hook may delay this: an operator must stop writing as soon as its launcher is gone.
         Runtime.getRuntime().halt(run(List.of(args)));
     }
 
@@ -22,7 +22,7 @@ public final class Main {
         try {
             return new Launcher(LauncherContext.real(new Environment(System.getenv()))).run(arguments);
         } catch (Error e) {
-            // The log itself couldn't be set up: it needs a file for the time zone.
+            // The log itself couldn't be set up: it opens its jars and the time zones.
             String cause = ResourceLimits.explain(e, "a bug in setting up the log");
             System.err.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " [ERROR] launcher: " + cause);
             return LaunchException.UNAVAILABLE;

@@ -66,7 +66,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     Path temporaryDirectory() {
-        return Path.of(context.settings().environment().get("TMPDIR").orElse("/tmp"));
+        return context.settings().environment().valueOrDefault(Variables.TMPDIR);
     }
 
     LocalCopy newLocalCopy() throws SnapshotException {

@@ -93,7 +93,7 @@ final class ConfigurationFiles {
         for (String name : names) {
             Path file = directory.resolve(name);
             if (replacesLocalJson && name.equals(ContainerSettings.LOCAL_CONFIG_FILE)) {
-                readText(localJson.get(), name, "CONSUL_LOCAL_CONFIG");
+                readText(localJson.get(), name, Variables.CONSUL_LOCAL_CONFIG.name());
             } else if (!Files.isDirectory(file)) {
                 try {
                     // For a link in a directory, Consul takes the format from the name of its target.

@@ -43,7 +43,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
     private static Optional<Problem> check(String text, Format format) {
         if (text.indexOf(Environment.UNREADABLE) >= 0) {
-            return Optional.of(Environment.notUtf8("CONSUL_LOCAL_CONFIG"));
+            return Optional.of(Environment.notUtf8(Variables.CONSUL_LOCAL_CONFIG.name()));
         }
         try {
             read(text, format);

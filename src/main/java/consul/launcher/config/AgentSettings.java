@@ -23,16 +23,16 @@ public record AgentSettings(
         List<String> warnings) {
 
     // Names of declared variables, as constants that a `switch` can use.
-    public static final String SERVER = "CONSUL_SERVER";
-    public static final String UI = "CONSUL_UI";
-    public static final String BOOTSTRAP_EXPECT = "BOOTSTRAP_EXPECT";
-    public static final String TAG_KEY = "TAG_KEY";
-    public static final String TAG_VALUE = "TAG_VALUE";
-    public static final String RETRY_JOIN = "CONSUL_RETRY_JOIN";
-    public static final String LEAVE = "CONSUL_LEAVE";
+    public static final String SERVER = Variables.CONSUL_SERVER.name();
+    public static final String UI = Variables.CONSUL_UI.name();
+    public static final String BOOTSTRAP_EXPECT = Variables.BOOTSTRAP_EXPECT.name();
+    public static final String TAG_KEY = Variables.TAG_KEY.name();
+    public static final String TAG_VALUE = Variables.TAG_VALUE.name();
+    public static final String RETRY_JOIN = Variables.CONSUL_RETRY_JOIN.name();
+    public static final String LEAVE = Variables.CONSUL_LEAVE.name();
 
     /// Stands for `AWS_DEFAULT_REGION` too, in faults.
-    public static final String REGION = "AWS_REGION";
+    public static final String REGION = Variables.AWS_REGION.name();
 
     /// The EC2 tag that the cluster's instances share.
     public record Tag(String key, String value) {}

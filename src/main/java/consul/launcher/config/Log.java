@@ -2,6 +2,7 @@ package consul.launcher.config;
 
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
+import org.slf4j.simple.SimpleServiceProvider;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -24,7 +25,9 @@ public final class Log {
     }
 
     public static Log toSlf4j() {
-        Logger logger = LoggerFactory.getLogger("launcher");
+        // Throws if the provider's jar can't be opened. slf4j would go on, and drop every line.
+var _ = new SimpleServiceProvider();
+Logger logger = LoggerFactory.getLogger("launcher");
         return new Log((level, line) -> logger.atLevel(level).log(line));
     }
 

@@ -35,6 +35,10 @@ public final class ResourceLimits {
                         "the disk is full, or its quota is used up: free space on it, or mount a larger one");
             }
         }
-        return Optional.empty();
-    }
+        // The class loader drops the reason why it couldn't open a jar.
+return thrown instanceof NoClassDefFoundError ? limitOnOpeningAFile() : Optional.empty(); }
+
+private static Optional<String> limitOnOpeningAFile() {
+try (var _ = new FileInputStream("/dev/null")) { return Optional.empty(); } catch (IOException e) { return describe(e); }
+}
 }

@@ -26,17 +26,17 @@ public record AddressFlags(
     public static AddressFlags of(ContainerSettings settings, NetworkInterfaces interfaces) {
         var addresses = new AddressFlags(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         if (settings.bind().isPresent()) {
-            addresses.addGiven("-bind", "CONSUL_BIND", settings.bind().get());
+            addresses.addGiven("-bind", Variables.CONSUL_BIND.name(), settings.bind().get());
         } else if (settings.bindInterface().isPresent()) {
             addresses.addInterface(
-                    "-bind", "CONSUL_BIND_INTERFACE", settings.bindInterface().get(), interfaces);
+                    "-bind", Variables.CONSUL_BIND_INTERFACE.name(), settings.bindInterface().get(), interfaces);
         }
         if (settings.client().isPresent()) {
-            addresses.addGiven("-client", "CONSUL_CLIENT", settings.client().get());
+            addresses.addGiven("-client", Variables.CONSUL_CLIENT.name(), settings.client().get());
         } else if (settings.clientInterface().isPresent()) {
             addresses.addInterface(
                     "-client",
-                    "CONSUL_CLIENT_INTERFACE",
+                    Variables.CONSUL_CLIENT_INTERFACE.name(),
                     settings.clientInterface().get(),
                     interfaces);
         }

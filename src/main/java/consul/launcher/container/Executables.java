@@ -38,7 +38,7 @@ public final class Executables {
         if (name.contains("/")) {
             return Optional.of(Path.of(name)).filter(matches);
         }
-        String searchPath = environment.get("PATH").orElse(DEFAULT_PATH);
+        String searchPath = environment.value(Variables.PATH).orElse(DEFAULT_PATH);
         for (String directory : searchPath.split(":", -1)) {
             Path file = Path.of(directory.isEmpty() ? "." : directory, name);
             if (matches.test(file)) {

@@ -135,7 +135,7 @@ public final class SetupPlanner {
     private String configRemedy(List<Secret> secrets) {
         List<String> variables = new ArrayList<>();
         if (localConfig.isPresent()) {
-            variables.add("CONSUL_LOCAL_CONFIG");
+            variables.add(Variables.CONSUL_LOCAL_CONFIG.name());
         }
         secrets.forEach(secret -> variables.add(secret.variable()));
         if (variables.isEmpty()) {

@@ -44,11 +44,11 @@ public record UserChoice(Privileges privileges, List<Problem> problems) {
         List<Problem> problems = new ArrayList<>();
         Optional<Integer> user = accounts.uid(settings.user().orElse(CONSUL));
         if (user.isEmpty()) {
-            problems.add(unknown("user", "CONSUL_UID", settings.user()));
+            problems.add(unknown("user", Variables.CONSUL_UID.name(), settings.user()));
         }
         Optional<Integer> group = findGroup(settings, accounts);
         if (group.isEmpty()) {
-            problems.add(unknown("group", "CONSUL_GID", settings.group()));
+            problems.add(unknown("group", Variables.CONSUL_GID.name(), settings.group()));
         }
         if (user.isEmpty() || group.isEmpty()) {
             return new UserChoice(new Privileges.Kept("no user to change to"), problems);

@@ -148,10 +148,9 @@ final class AgentPlanner {
     }
 
     private List<Secret> secrets(AgentDefinition agent) {
-        return SecretSettings.read(
-                settings.environment(),
-                (key, variable) -> agent.passesSecret(key, variable, diagnostics),
-                diagnostics.problems()::add);
+        SecretSettings read = SecretSettings.read(settings.environment(), (key, variable) -> agent.passesSecret(key, variable, diagnostics));
+diagnostics.problems().addAll(read.problems());
+return read.secrets();
     }
 
     private Host host(Path data, List<String> foundServers) {

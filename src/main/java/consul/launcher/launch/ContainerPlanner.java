@@ -114,7 +114,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
         }
         Optional<Problem> problem = ConfigurationText.checkForOtherCommand(text.get(), command.flags());
         if (problem.isEmpty()) {
-            problem = context.settings().environment().unreadable("CONSUL_CONFIG_DIR");
+            problem = context.settings().environment().unreadable(Variables.CONSUL_CONFIG_DIR.name());
         }
         if (problem.isEmpty()) {
             return text;

@@ -102,7 +102,7 @@ final class GivenCommandPlanner {
     private void warnOfUnusedVariables() {
         Environment environment = settings.environment();
         List<String> names = new ArrayList<>(environment.present(
-                "CONSUL_BIND", "CONSUL_BIND_INTERFACE", "CONSUL_CLIENT", "CONSUL_CLIENT_INTERFACE"));
+                Variables.CONSUL_BIND.name(), Variables.CONSUL_BIND_INTERFACE.name(), Variables.CONSUL_CLIENT.name(), Variables.CONSUL_CLIENT_INTERFACE.name()));
         names.addAll(settings.agent().names());
         names.addAll(SecretSettings.names(environment));
         if (!names.isEmpty()) {

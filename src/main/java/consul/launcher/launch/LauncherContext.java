@@ -41,7 +41,7 @@ public record LauncherContext(
         IdentityLookup metadata) {
 
     /// The variable that names the file descriptor from which the starter script reads the command to run.
-    private static final String DECISION = "CONSUL_LAUNCHER_DECISION";
+    private static final String DECISION = Variables.CONSUL_LAUNCHER_DECISION.name();
 
     public static LauncherContext real(Environment environment) {
         return new LauncherContext(

@@ -13,7 +13,7 @@ record StarterVariables(Environment environment) {
             List.of("LC_ALL", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /// Names the init process that the starter script put in front of the launcher.
-    private static final String INIT = "CONSUL_LAUNCHER_INIT";
+    private static final String INIT = Variables.CONSUL_LAUNCHER_INIT.name();
 
     /// Changes a child's variables back to those that the container was started with.
     void restore(Map<String, String> variables) {

@@ -67,7 +67,7 @@ public final class WatchNotes {
     private static void snapshots(Settings settings, Diagnostics diagnostics) {
         if (settings.snapshot().location().isEmpty()) {
             List<String> unused = settings.environment()
-                    .present("CONSUL_SNAPSHOT_INTERVAL", "CONSUL_SNAPSHOT_RETAIN", "CONSUL_SNAPSHOT_RESTORE");
+                    .present(Variables.CONSUL_SNAPSHOT_INTERVAL.name(), Variables.CONSUL_SNAPSHOT_RETAIN.name(), Variables.CONSUL_SNAPSHOT_RESTORE.name());
             if (!unused.isEmpty()) {
                 diagnostics.warn("without " + SnapshotSettings.URL
                         + " no snapshot is taken or restored: set it, or unset " + String.join(", ", unused));
