@@ -30,6 +30,8 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- What runs: the jar, its libraries, the starter. bin/ and the image take it from here. -->
         <launcher.directory>${project.build.directory}/launcher</launcher.directory>
+        <!-- The libraries in lib/aws, which only the operator uses. -->
+        <aws.groups>software.amazon,org.reactivestreams</aws.groups>
         <!-- The image: what Dockerfile.base made, and what it becomes; docker:// is the local engine. bin/image sets them. -->
         <image.base>docker://consul-launcher-base</image.base>
         <image.name>consul-launcher</image.name>
@@ -122,25 +124,34 @@
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
         </dependency>
-        <!-- Credentials and signatures for the EC2 API; okhttp sends the requests. -->
+        <!-- The operator's calls of AWS. okhttp sends them. The SDK's ec2 would add 24 MB to the image for one call. -->
         <dependency>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>auth</artifactId>
-            <!-- Only for requests that stream events; EC2 has none. -->
+            <artifactId>s3</artifactId>
             <exclusions>
                 <exclusion>
                     <groupId>software.amazon.awssdk</groupId>
-                    <artifactId>http-auth-aws-eventstream</artifactId>
+                    <artifactId>apache5-client</artifactId>
                 </exclusion>
                 <exclusion>
                     <groupId>software.amazon.awssdk</groupId>
-                    <artifactId>eventstream</artifactId>
+                    <artifactId>netty-nio-client</artifactId>
                 </exclusion>
             </exclusions>
         </dependency>
         <dependency>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>http-auth-aws</artifactId>
+            <artifactId>autoscaling</artifactId>
+            <exclusions>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>apache5-client</artifactId>
+                </exclusion>
+                <exclusion>
+                    <groupId>software.amazon.awssdk</groupId>
+                    <artifactId>netty-nio-client</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <!-- JSON. -->
         <dependency>
@@ -344,21 +355,14 @@
                 <version>3.5.1</version>
                 <configuration>
                     <outputDirectory>${launcher.directory}</outputDirectory>
-                    <!-- The class path in the manifest changes without any class changing. -->
-                    <forceCreation>true</forceCreation>
+                    <!-- The manifest has no class path: the starter gives the launcher and the operator their own. -->
                     <archive>
                         <addMavenDescriptor>false</addMavenDescriptor>
                         <manifest>
                             <!-- They name the Java that Maven runs on. -->
                             <addDefaultEntries>false</addDefaultEntries>
-                            <mainClass>consul.launcher.cli.Main</mainClass>
-                            <addClasspath>true</addClasspath>
-                            <classpathPrefix>lib/</classpathPrefix>
                             <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                         </manifest>
-                        <manifestEntries>
-                            <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                        </manifestEntries>
                     </archive>
                 </configuration>
             </plugin>
@@ -375,7 +379,20 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
+                            <excludeGroupIds>${aws.groups}</excludeGroupIds>
                             <outputDirectory>${launcher.directory}/lib</outputDirectory>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>aws-libraries</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>copy-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <includeScope>runtime</includeScope>
+                            <includeGroupIds>${aws.groups}</includeGroupIds>
+                            <outputDirectory>${launcher.directory}/lib/aws</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>
@@ -553,7 +570,7 @@
                             <path>
                                 <from>${launcher.directory}</from>
                                 <into>/opt/consul-launcher</into>
-                                <includes>*.jar,jvm.options,LICENSE</includes>
+                                <includes>*.jar,*.options,LICENSE</includes>
                             </path>
                             <path>
                                 <from>${project.build.directory}</from>

@@ -1,6 +1,5 @@
-# Gives the image that Jib made an AOT cache, trained inside of it: the JVM takes a cache only where every path, option
-# and file is as it was in training, and doesn't notice that it belongs to another jar. So it is made from the very image
-# that it goes into, every time that image changes, and nothing else than the cache comes with it.
+# Adds the AOT caches of the launcher and the operator to the image that Jib made. They are trained inside that very image,
+# each time it changes: the JVM needs the paths and options of the training, and doesn't notice a cache of another jar.
 ARG IMAGE
 ARG JDK_IMAGE=eclipse-temurin:25-jdk-alpine
 
@@ -14,8 +13,9 @@ ENTRYPOINT ["/mock/runtime/bin/java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel
 FROM ${IMAGE} AS training
 USER root
 COPY --from=mock /mock /mock
-COPY src/main/image/train /mock/train
-RUN sh /mock/train
+COPY src/main/image/train src/main/image/train-operator /mock/
+RUN sh /mock/train && \
+    sh /mock/train-operator consul-launcher /mock/operator.aot /mock/runtime -cp /mock/classes consul.launcher.mockec2.Ec2Mock
 
 FROM ${IMAGE}
-COPY --from=training /mock/consul-launcher.aot /opt/consul-launcher/consul-launcher.aot
+COPY --from=training /mock/consul-launcher.aot /mock/operator.aot /opt/consul-launcher/

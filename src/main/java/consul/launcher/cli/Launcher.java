@@ -50,9 +50,11 @@ final class Launcher {
             case "train" -> new RunCommand(context).train(words);
             case "plan" -> new PlanCommand(context).run(words);
             case "doctor" -> new DoctorCommand(context).run(words);
+            // For the launcher and the build, without words.
             case "operate" -> new OperateCommand(context).run();
+            case "train-operator" -> OperatorTraining.run(context);
 
-// The words are the launcher's own, and picocli parses them.
+            // The words are the launcher's own, and picocli parses them.
             case "ready" -> new ReadyCommand(context).run(words);
             case "wait" -> new WaitCommand(context).run(words);
             case "recovery" -> new RecoveryCommand(context).run(words);

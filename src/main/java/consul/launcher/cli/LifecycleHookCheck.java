@@ -23,7 +23,7 @@ record LifecycleHookCheck(HookSettings hooks, AutoScalingClient group) {
             check(hooks.launch(), HookSettings.LAUNCH, TRANSITION + "LAUNCHING", transitions, problems);
             check(hooks.termination(), HookSettings.TERMINATION, TRANSITION + "TERMINATING", transitions, problems);
         } catch (AwsException e) {
-            // The launcher itself doesn't need this permission.
+            // Only this check lists the hooks, so it is no problem if that is denied.
             if (!e.failure.detail().equals("autoscaling:DescribeLifecycleHooks")) {
                 return List.of(new Problem(e.failure.message(), ""));
             }
@@ -45,10 +45,12 @@ record LifecycleHookCheck(HookSettings hooks, AutoScalingClient group) {
             String transition,
             Map<String, String> transitions,
             List<Problem> problems) {
-        hook.filter(name -> !transition.equals(transitions.get(name)))
-                .ifPresent(name -> problems.add(new Problem(
-                        "the autoscaling group has no hook " + name + " for " + transition + ", only "
-                                + new TreeSet<>(transitions.keySet()),
-                        "correct " + variable + ", or add the hook to the group")));
+        if (hook.isEmpty() || transition.equals(transitions.get(hook.get()))) {
+            return;
+        }
+        problems.add(new Problem(
+                "the autoscaling group has no hook " + hook.get() + " for " + transition + ", only "
+                        + new TreeSet<>(transitions.keySet()),
+                "correct " + variable + ", or add the hook to the group"));
     }
 }

@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.TlsException;
 import consul.launcher.launch.AgentLocator;

@@ -6,6 +6,7 @@ import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.DirectoryListing;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.SecretSettings;
+import consul.launcher.config.Variables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

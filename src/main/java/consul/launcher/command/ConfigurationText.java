@@ -3,6 +3,7 @@ package consul.launcher.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Problem;
+import consul.launcher.config.Variables;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import java.text.ParseException;

@@ -136,15 +136,18 @@ public final class ExplicitSettings {
 
     /// What is set in the place of one of the launcher's variables, which then has no effect.
     Optional<Setting> insteadOf(String variable) {
-        return switch (variable) {
-            case AgentSettings.SERVER -> find(ConsulOption.SERVER);
-            case AgentSettings.UI -> find(ConsulOption.UI);
-            case AgentSettings.BOOTSTRAP_EXPECT ->
-                find(ConsulOption.BOOTSTRAP_EXPECT).or(this::bootstrap);
-            case AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE, AgentSettings.RETRY_JOIN, AgentSettings.REGION ->
-                find(ConsulOption.RETRY_JOIN);
-            default -> Optional.empty();
-        };
+        if (variable.equals(AgentSettings.SERVER)) {
+            return find(ConsulOption.SERVER);
+        }
+        if (variable.equals(AgentSettings.UI)) {
+            return find(ConsulOption.UI);
+        }
+        if (variable.equals(AgentSettings.BOOTSTRAP_EXPECT)) {
+            return find(ConsulOption.BOOTSTRAP_EXPECT).or(this::bootstrap);
+        }
+        List<String> joinVariables =
+                List.of(AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE, AgentSettings.RETRY_JOIN, AgentSettings.REGION);
+        return joinVariables.contains(variable) ? find(ConsulOption.RETRY_JOIN) : Optional.empty();
     }
 
     /// @param key the path of a secret in the configuration

@@ -2,9 +2,9 @@ package consul.launcher.config;
 
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
-import org.slf4j.simple.SimpleServiceProvider;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.slf4j.simple.SimpleServiceProvider;
 
 /// The launcher's log: one line for each event, with secrets in URLs masked. `simplelogger.properties` gives it
 /// Consul's own form, so that one parser reads both: `2026-11-22T21:19:28.850Z [INFO]  launcher: …`.
@@ -26,8 +26,8 @@ public final class Log {
 
     public static Log toSlf4j() {
         // Throws if the provider's jar can't be opened. slf4j would go on, and drop every line.
-var _ = new SimpleServiceProvider();
-Logger logger = LoggerFactory.getLogger("launcher");
+        var _ = new SimpleServiceProvider();
+        Logger logger = LoggerFactory.getLogger("launcher");
         return new Log((level, line) -> logger.atLevel(level).log(line));
     }
 

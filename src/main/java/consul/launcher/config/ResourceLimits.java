@@ -1,5 +1,7 @@
 package consul.launcher.config;
 
+import java.io.FileInputStream;
+import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +38,14 @@ public final class ResourceLimits {
             }
         }
         // The class loader drops the reason why it couldn't open a jar.
-return thrown instanceof NoClassDefFoundError ? limitOnOpeningAFile() : Optional.empty(); }
+        return thrown instanceof NoClassDefFoundError ? limitOnOpeningAFile() : Optional.empty();
+    }
 
-private static Optional<String> limitOnOpeningAFile() {
-try (var _ = new FileInputStream("/dev/null")) { return Optional.empty(); } catch (IOException e) { return describe(e); }
-}
+    private static Optional<String> limitOnOpeningAFile() {
+        try (var _ = new FileInputStream("/dev/null")) {
+            return Optional.empty();
+        } catch (IOException e) {
+            return describe(e);
+        }
+    }
 }

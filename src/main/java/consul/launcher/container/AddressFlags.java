@@ -4,6 +4,7 @@ import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Sourced;
+import consul.launcher.config.Variables;
 import consul.launcher.config.WordSplitter;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,18 @@ public record AddressFlags(
     public static AddressFlags of(ContainerSettings settings, NetworkInterfaces interfaces) {
         var addresses = new AddressFlags(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         if (settings.bind().isPresent()) {
-            addresses.addGiven("-bind", Variables.CONSUL_BIND.name(), settings.bind().get());
+            addresses.addGiven(
+                    "-bind", Variables.CONSUL_BIND.name(), settings.bind().get());
         } else if (settings.bindInterface().isPresent()) {
             addresses.addInterface(
-                    "-bind", Variables.CONSUL_BIND_INTERFACE.name(), settings.bindInterface().get(), interfaces);
+                    "-bind",
+                    Variables.CONSUL_BIND_INTERFACE.name(),
+                    settings.bindInterface().get(),
+                    interfaces);
         }
         if (settings.client().isPresent()) {
-            addresses.addGiven("-client", Variables.CONSUL_CLIENT.name(), settings.client().get());
+            addresses.addGiven(
+                    "-client", Variables.CONSUL_CLIENT.name(), settings.client().get());
         } else if (settings.clientInterface().isPresent()) {
             addresses.addInterface(
                     "-client",

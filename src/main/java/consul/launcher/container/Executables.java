@@ -1,6 +1,7 @@
 package consul.launcher.container;
 
 import consul.launcher.config.Environment;
+import consul.launcher.config.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

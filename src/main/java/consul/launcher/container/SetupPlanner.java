@@ -7,6 +7,7 @@ import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.container.DirectoryPlanner.Need;
 import consul.launcher.container.DirectoryPlanner.Outcome;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package consul.launcher.container;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Problem;
+import consul.launcher.config.Variables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -148,9 +148,10 @@ final class AgentPlanner {
     }
 
     private List<Secret> secrets(AgentDefinition agent) {
-        SecretSettings read = SecretSettings.read(settings.environment(), (key, variable) -> agent.passesSecret(key, variable, diagnostics));
-diagnostics.problems().addAll(read.problems());
-return read.secrets();
+        SecretSettings read = SecretSettings.read(
+                settings.environment(), (key, variable) -> agent.passesSecret(key, variable, diagnostics));
+        diagnostics.problems().addAll(read.problems());
+        return read.secrets();
     }
 
     private Host host(Path data, List<String> foundServers) {

@@ -1,5 +1,4 @@
 package consul.launcher.launch;
-import consul.launcher.config.Variables;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.ExplicitSettings;
@@ -8,6 +7,7 @@ import consul.launcher.config.Log;
 import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
+import consul.launcher.config.Variables;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.datadir.NewServerMark;

@@ -8,6 +8,7 @@ import consul.launcher.command.Flag;
 import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;

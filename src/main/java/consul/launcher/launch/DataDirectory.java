@@ -1,6 +1,5 @@
 package consul.launcher.launch;
 
-import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.InstanceId;
@@ -64,13 +63,13 @@ public final class DataDirectory implements AutoCloseable {
         }
         if (!lockSettled) {
             switch (DataDirectoryLock.take(data, context.clock().instant())) {
-case DataDirectoryLock.Taken(DataDirectoryLock lock) -> locks.add(lock);
-case DataDirectoryLock.Impossible(IOException why) -> warnOfMissingLock(why);
-case DataDirectoryLock.Held(String by) -> {
-return Optional.of(inUseBy(by.isEmpty() ? "another launcher" : "another launcher (" + by + ")"));
-}
-}
-lockSettled = true;
+                case DataDirectoryLock.Taken(DataDirectoryLock lock) -> locks.add(lock);
+                case DataDirectoryLock.Impossible(IOException why) -> warnOfMissingLock(why);
+                case DataDirectoryLock.Held(String by) -> {
+                    return Optional.of(inUseBy(by.isEmpty() ? "another launcher" : "another launcher (" + by + ")"));
+                }
+            }
+            lockSettled = true;
         }
         if (new PauseLock(data).isHeld()) {
             return Optional.of(inUseBy("the operator of an earlier launcher"));
@@ -130,7 +129,8 @@ lockSettled = true;
         if (!Files.isDirectory(configured)) {
             return false;
         }
-        DataDirectoryLock.Attempt attempt = DataDirectoryLock.take(configured, context.clock().instant());
+        DataDirectoryLock.Attempt attempt =
+                DataDirectoryLock.take(configured, context.clock().instant());
         if (attempt instanceof DataDirectoryLock.Taken(DataDirectoryLock lock)) {
             locks.add(lock);
         }
@@ -138,10 +138,11 @@ lockSettled = true;
     }
 
     private void warnOfMissingLock(IOException why) {
-    if (Files.isDirectory(data)) {
+        if (Files.isDirectory(data)) {
             log.warn("the data directory " + data + " can't be locked (" + FileErrors.describe(why) + " for "
                     + DataDirectoryLock.NAME + "): going on without; make sure that no other agent uses it, and that"
-                    + " the launcher may write there, which as root needs the capability DAC_OVERRIDE"); }
+                    + " the launcher may write there, which as root needs the capability DAC_OVERRIDE");
+        }
     }
 
     /// An agent without a lock: started in exec mode or without a launcher, or left by one that was killed. Looked
@@ -193,8 +194,7 @@ lockSettled = true;
             try {
                 new NewServerMark(data).write(Instant.parse(since.value()));
             } catch (IOException e) {
-                log.warn("can't record that this server is new, so a restart forgets it:  "
-                        + e.getMessage());
+                log.warn("can't record that this server is new, so a restart forgets it:  " + e.getMessage());
             }
         }
     }
@@ -204,12 +204,14 @@ lockSettled = true;
     public static Optional<Problem> foreignOwner(Path data, Identity identity) {
         String self = identity.instanceId().orElse("");
         String owner = readOwner(data.resolve(RecoveryFiles.OWNER)).orElse(self);
-if (self.isEmpty() || owner.equals(self)) { return Optional.empty(); }
-return Optional.of(new Problem(
-                        "the data in " + data + " is that of " + owner + ", and this is " + self
-                                + ": if it came with a machine image or a snapshot, two agents have the same node id",
-                        "stop this agent, empty " + data + " here and in the image, and start it again; if the data was"
-                                + " moved on purpose, write " + self + " into " + data.resolve("launcher/owner")));
+        if (self.isEmpty() || owner.equals(self)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                "the data in " + data + " is that of " + owner + ", and this is " + self
+                        + ": if it came with a machine image or a snapshot, two agents have the same node id",
+                "stop this agent, empty " + data + " here and in the image, and start it again; if the data was"
+                        + " moved on purpose, write " + self + " into " + data.resolve("launcher/owner")));
     }
 
     /// Consul's user may write this file, so a link isn't followed, and only an instance id is returned.

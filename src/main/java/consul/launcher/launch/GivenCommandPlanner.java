@@ -9,6 +9,7 @@ import consul.launcher.config.ContainerSettings.Mode;
 import consul.launcher.config.Environment;
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupPlanner;
@@ -102,7 +103,10 @@ final class GivenCommandPlanner {
     private void warnOfUnusedVariables() {
         Environment environment = settings.environment();
         List<String> names = new ArrayList<>(environment.present(
-                Variables.CONSUL_BIND.name(), Variables.CONSUL_BIND_INTERFACE.name(), Variables.CONSUL_CLIENT.name(), Variables.CONSUL_CLIENT_INTERFACE.name()));
+                Variables.CONSUL_BIND.name(),
+                Variables.CONSUL_BIND_INTERFACE.name(),
+                Variables.CONSUL_CLIENT.name(),
+                Variables.CONSUL_CLIENT_INTERFACE.name()));
         names.addAll(settings.agent().names());
         names.addAll(SecretSettings.names(environment));
         if (!names.isEmpty()) {

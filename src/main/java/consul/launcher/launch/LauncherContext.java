@@ -3,6 +3,7 @@ package consul.launcher.launch;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Log;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.container.CommandRunner;
 import consul.launcher.container.ProcessCredentials;
 import consul.launcher.metadata.IdentityLookup;

@@ -1,11 +1,10 @@
 package consul.launcher.launch;
-import consul.launcher.process.Session;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.Log;
 import consul.launcher.config.Problem;
-import consul.launcher.container.Executables;
 import consul.launcher.container.SetupStep;
+import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
 import consul.launcher.process.SupervisorListener;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package consul.launcher.launch;
 
 import consul.launcher.config.Environment;
+import consul.launcher.config.Variables;
 import java.util.List;
 import java.util.Map;
 

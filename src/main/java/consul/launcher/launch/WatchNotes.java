@@ -8,6 +8,7 @@ import consul.launcher.config.LeaveMode;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
 import consul.launcher.config.SnapshotSettings;
+import consul.launcher.config.Variables;
 import java.util.List;
 
 /// The plan's notes on lifecycle hooks, quorum recovery and snapshots, and its warnings about settings without effect.
@@ -67,7 +68,10 @@ public final class WatchNotes {
     private static void snapshots(Settings settings, Diagnostics diagnostics) {
         if (settings.snapshot().location().isEmpty()) {
             List<String> unused = settings.environment()
-                    .present(Variables.CONSUL_SNAPSHOT_INTERVAL.name(), Variables.CONSUL_SNAPSHOT_RETAIN.name(), Variables.CONSUL_SNAPSHOT_RESTORE.name());
+                    .present(
+                            Variables.CONSUL_SNAPSHOT_INTERVAL.name(),
+                            Variables.CONSUL_SNAPSHOT_RETAIN.name(),
+                            Variables.CONSUL_SNAPSHOT_RESTORE.name());
             if (!unused.isEmpty()) {
                 diagnostics.warn("without " + SnapshotSettings.URL
                         + " no snapshot is taken or restored: set it, or unset " + String.join(", ", unused));

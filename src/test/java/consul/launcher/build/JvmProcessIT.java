@@ -1,6 +1,7 @@
 package consul.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.Command;
@@ -34,6 +35,44 @@ final class JvmProcessIT {
                         .lines()
                         .anyMatch(line -> line.endsWith("consul.launcher.cli.Main source: shared objects file")),
                 version::toString);
+    }
+
+    @Test
+    void givesTheOperatorACacheWithTheAwsSdk() {
+        Running.Finished listed = Command.launcher("snapshot", "list")
+                .with("CONSUL_SNAPSHOT_URL", "s3://bucket")
+                .with("AWS_ENDPOINT_URL", "http://127.0.0.1:1")
+                .with("AWS_EC2_METADATA_DISABLED", "true")
+                .with(
+                        "CONSUL_LAUNCHER_JVM_OPTIONS",
+                        "-XX:AOTMode=on -XX:-IgnoreUnrecognizedVMOptions -Xlog:class+load:stdout")
+                .run();
+
+        assertTrue(listed.stdout().contains(".DefaultS3Client source: shared objects file"), listed::stderr);
+        assertTrue(listed.stderr().contains("no credentials for the S3 API"), listed::stderr);
+    }
+
+    @Test
+    void makesTheOperatorTheFirstToBeKilledForMemoryAndLeavesItsPipesAlone() throws IOException {
+        Path java = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\ncat /proc/$$/oom_score_adj -\n");
+        assertTrue(java.toFile().setExecutable(true));
+        Files.createFile(home.resolve("consul-launcher.jar"));
+
+        Running.Finished operator = Command.of(
+                        "sh", "-c", "echo input | \"$0\" operate", Command.LAUNCHER.resolve("consul-launcher"))
+                .with("CONSUL_LAUNCHER_HOME", home)
+                .run();
+
+        assertEquals("1000\ninput\n", operator.exits(0).stdout());
+    }
+
+    @Test
+    void keepsTheAwsSdkOffTheLaunchersClassPath() {
+        String settings = version(Command.LAUNCHER, "-XshowSettings:properties").stderr();
+
+        assertTrue(settings.contains("/okhttp-jvm-"), settings);
+        assertFalse(settings.contains("/sdk-core-"), settings);
     }
 
     @Test

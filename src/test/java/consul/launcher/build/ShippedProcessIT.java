@@ -1,7 +1,6 @@
 package consul.launcher.build;
 
 import static consul.launcher.testkit.Unchecked.delete;
-import static consul.launcher.testkit.Unchecked.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -92,7 +91,9 @@ final class ShippedProcessIT {
         return out.toString();
     }
 
-    private static List<Path> libraries() {
-        return list(Command.LAUNCHER.resolve("lib"));
+    private static List<Path> libraries() throws IOException {
+        try (Stream<Path> files = Files.walk(Command.LAUNCHER.resolve("lib"))) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
     }
 }

@@ -18,11 +18,10 @@ final class AddressFlagsTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private AddressFlags addresses(Map<String, String> variables) {
-Settings all = Settings.read(new Environment(variables));
-all.problems(Settings.Part.CONTAINER).forEach(problems::add);
-        AddressFlags addresses = AddressFlags.of(
-                all.container(),
-                new NetworkInterfaces(_ -> new CommandRunner.Result(1, "")));
+        Settings all = Settings.read(new Environment(variables));
+        all.problems(Settings.Part.CONTAINER).forEach(problems::add);
+        AddressFlags addresses =
+                AddressFlags.of(all.container(), new NetworkInterfaces(_ -> new CommandRunner.Result(1, "")));
         problems.addAll(addresses.syntaxProblems());
         problems.addAll(addresses.interfaceProblems());
         return addresses;

@@ -109,6 +109,20 @@ final class ImageContainerIT {
     }
 
     @Test
+    void hasAnAotCacheForTheOperator() {
+        Launched.Ended listed = Launched.run(
+                Images.LAUNCHER,
+                Launched.variables(
+                                "CONSUL_SNAPSHOT_URL=file:///tmp",
+                                "CONSUL_LAUNCHER_JVM_OPTIONS=-XX:AOTMode=on -Xlog:class+load:stdout")
+                        .andThen(command -> command.withEntrypoint("consul-launcher")),
+                "snapshot",
+                "list");
+
+        assertTrue(listed.stdout().contains(".DefaultS3Client source: shared objects file"), listed::stderr);
+    }
+
+    @Test
     void needsNoAotCache() {
         Launched.Ended trained = plan(Images.LAUNCHER, "");
 

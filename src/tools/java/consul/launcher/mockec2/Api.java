@@ -11,7 +11,9 @@ public enum Api {
     /// The EC2 API, `/`.
     EC2,
     /// The Auto Scaling API, `/` too: the signature names the service.
-    AUTOSCALING;
+    AUTOSCALING,
+    /// S3, which the signature names too.
+    S3;
 
     static Api of(String path, String authorization) {
         if (path.equals("/latest/api/token")) {
@@ -22,6 +24,9 @@ public enum Api {
         }
         if (path.startsWith("/ecs/")) {
             return ECS;
+        }
+        if (authorization.contains("/s3/aws4_request")) {
+            return S3;
         }
         return AutoScalingGroup.isAsked(authorization) ? AUTOSCALING : EC2;
     }

@@ -107,9 +107,13 @@ record AutoScalingGroup(
     }
 
     private static Answer invalid(String message) {
+        return error("ValidationError", message);
+    }
+
+    static Answer error(String code, String message) {
         return new Answer(400, "text/xml", """
                 <ErrorResponse xmlns="http://autoscaling.amazonaws.com/doc/2011-01-01/"><Error><Type>Sender</Type>\
-                <Code>ValidationError</Code><Message>%s</Message></Error><RequestId>mock</RequestId></ErrorResponse>
-                """.formatted(message));
+                <Code>%s</Code><Message>%s</Message></Error><RequestId>mock</RequestId></ErrorResponse>
+                """.formatted(code, message));
     }
 }

@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// The mock: a program, and the same for tests in their own JVM.
+/// A mock of the metadata services and the AWS APIs that the launcher uses. Runs as a program, or in a test's JVM.
 public final class Ec2Mock implements AutoCloseable {
 
     /// More than a test's fleet opens at once.
@@ -50,6 +50,7 @@ public final class Ec2Mock implements AutoCloseable {
     private final Map<String, Instance> instances = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, EcsTask> tasks = new ConcurrentHashMap<>();
     private final Map<String, AutoScalingGroup> groups = new ConcurrentHashMap<>();
+    private final S3Objects s3 = new S3Objects();
     private final List<Fault> faults = new CopyOnWriteArrayList<>();
     private final List<Call> calls = Collections.synchronizedList(new ArrayList<>());
 
@@ -64,12 +65,13 @@ public final class Ec2Mock implements AutoCloseable {
     private Ec2Mock(Options options) throws IOException {
         // Headers and body are two writes; without this each answer waits for a delayed acknowledgement.
         System.setProperty("sun.net.httpserver.nodelay", "true");
+        options.groups().forEach(group -> command("group", group));
         options.instances().forEach(instance -> command("launch", instance));
         options.tasks().forEach(task -> command("task", task));
         loopbackOnly = options.listen().isEmpty();
         servers.add(HttpServer.create(address(options, options.port()), BACKLOG));
         if (options.keyStore().isPresent()) {
-            servers.add(https(address(options, 443), options.keyStore().get()));
+            servers.add(https(address(options, options.httpsPort()), options.keyStore().get()));
         }
         for (HttpServer server : servers) {
             server.setExecutor(threads);
@@ -120,13 +122,20 @@ public final class Ec2Mock implements AutoCloseable {
         try (Ec2Mock mock = start(options)) {
             System.out.println("EC2 mock listens on port " + mock.port());
             if (options.portFile().isPresent()) {
-                // Appears whole: a script waits for it.
-                Path file = options.portFile().get();
-                Path partial = Files.writeString(Path.of(file + ".partial"), mock.port() + "\n");
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                mock.writePorts(options.portFile().get());
             }
             mock.closed.await();
         }
+    }
+
+    /// Writes the file in one step, since a script waits for it.
+    private void writePorts(Path file) throws IOException {
+        List<String> ports = new ArrayList<>();
+        for (HttpServer server : servers) {
+            ports.add(Integer.toString(server.getAddress().getPort()));
+        }
+        Path partial = Files.write(Path.of(file + ".partial"), ports);
+        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     public int port() {
@@ -245,7 +254,8 @@ public final class Ec2Mock implements AutoCloseable {
                 return;
             }
             Optional<Answer> injected = fault.flatMap(Fault::answer);
-            (injected.isPresent() ? injected.get() : answer(called, caller, path, exchange)).send(exchange);
+            Answer answer = injected.isPresent() ? injected.get() : answer(called, caller, path, exchange);
+            answer.send(exchange);
         } catch (InterruptedException e) {
             // The mock closes; so does the connection.
             Thread.currentThread().interrupt();
@@ -264,7 +274,7 @@ public final class Ec2Mock implements AutoCloseable {
         return caller(address.getHostAddress().replaceFirst("%.*", ""));
     }
 
-    /// A new instance may have a dead one's address, and the dead ask nothing.
+    /// The newest running instance at an address. It may have got the address of a terminated one.
     private Optional<Instance> caller(String address) {
         synchronized (instances) {
             return instances.values().stream()
@@ -284,17 +294,20 @@ public final class Ec2Mock implements AutoCloseable {
                 yield QueryApi.answer(fleet, form(exchange), header(exchange, "Authorization"));
             }
             case AUTOSCALING -> AutoScalingGroup.answer(groups.values(), form(exchange));
-            case ECS ->
-                path.equals("/ecs/credentials")
-                        ? Answer.text(Instance.credentials())
-                        : Optional.ofNullable(
-                                        tasks.get(path.replaceFirst("/ecs/", "").replaceFirst("/task$", "")))
-                                .map(task -> new Answer(200, "application/json", task.json()))
-                                .orElseGet(() -> Answer.page(404));
+            case S3 -> s3.answer(exchange.getRequestMethod(), path, body(exchange));
+            case ECS -> ecs(path);
             case TOKEN, IMDS ->
                 caller.map(instance -> metadata(instance, called, path, exchange))
                         .orElseGet(() -> Answer.page(404));
         };
+    }
+
+    private Answer ecs(String path) {
+        if (path.equals("/ecs/credentials")) {
+            return Answer.text(Instance.credentials());
+        }
+        EcsTask task = tasks.get(path.replaceFirst("/ecs/", "").replaceFirst("/task$", ""));
+        return task == null ? Answer.page(404) : new Answer(200, "application/json", task.json());
     }
 
     private Answer metadata(Instance instance, Api called, String path, HttpExchange exchange) {
@@ -302,15 +315,19 @@ public final class Ec2Mock implements AutoCloseable {
             return Answer.page(403);
         }
         if (called == Api.TOKEN) {
-            if (instance.imds.equals("v1") || !exchange.getRequestMethod().equals("PUT")) {
-                return Answer.page(instance.imds.equals("v1") ? 404 : 405);
+            if (instance.imds.equals("v1")) {
+                return Answer.page(404);
+            }
+            if (!exchange.getRequestMethod().equals("PUT")) {
+                return Answer.page(405);
             }
             String token = UUID.randomUUID().toString();
             tokens.put(token, instance);
             return Answer.text(token);
         }
         String token = header(exchange, "X-aws-ec2-metadata-token");
-        if (token.isEmpty() ? instance.imds.equals("v2") : !instance.equals(tokens.get(token))) {
+        boolean allowed = token.isEmpty() ? !instance.imds.equals("v2") : instance.equals(tokens.get(token));
+        if (!allowed) {
             return Answer.page(401);
         }
         return instance.metadata(path.substring("/latest/".length()))
@@ -322,10 +339,13 @@ public final class Ec2Mock implements AutoCloseable {
         return Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(name), "");
     }
 
+    private static String body(HttpExchange exchange) throws IOException {
+        return new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     private static Map<String, String> form(HttpExchange exchange) throws IOException {
         Map<String, String> parameters = new HashMap<>();
-        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        for (String part : body.split("&", -1)) {
+        for (String part : body(exchange).split("&", -1)) {
             String[] pair = part.split("=", 2);
             parameters.put(pair[0], pair.length == 1 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
         }

@@ -13,23 +13,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 record Fault(String api, AtomicInteger left, int delayMillis, boolean hang, Optional<Answer> answer) {
 
     static Fault of(Attributes given) {
+        String api = given.take("api", "any");
         String code = given.take("code", "");
         int status = Integer.parseInt(given.take("status", "0"));
+        Optional<Answer> answer = Optional.empty();
+        if (!code.isEmpty() && api.equals("autoscaling")) {
+            answer = Optional.of(AutoScalingGroup.error(code, "injected"));
+        } else if (!code.isEmpty()) {
+            answer = Optional.of(QueryApi.error(code, "injected"));
+        } else if (status != 0) {
+            answer = Optional.of(Answer.page(status));
+        }
         Fault fault = new Fault(
-                given.take("api", "any"),
+                api,
                 new AtomicInteger(Integer.parseInt(given.take("times", "1"))),
                 Integer.parseInt(given.take("delay", "0")),
                 given.take("hang", "false").equals("true"),
-                !code.isEmpty()
-                        ? Optional.of(QueryApi.error(code, "injected"))
-                        : Optional.of(status).filter(it -> it != 0).map(Answer::page));
+                answer);
         given.expectNothingLeft();
         return fault;
     }
 
     /// Whether it is for this call, which uses it up.
     boolean take(Api called) {
-        return (api.equals("any") || api.equalsIgnoreCase(called.name()))
-                && left.getAndUpdate(times -> times > 0 ? times - 1 : times) != 0;
+        if (!api.equals("any") && !api.equalsIgnoreCase(called.name())) {
+            return false;
+        }
+        int before = left.getAndUpdate(times -> times > 0 ? times - 1 : times);
+        return before != 0;
     }
 }

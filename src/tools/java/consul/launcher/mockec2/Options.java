@@ -12,18 +12,23 @@ import java.util.Optional;
 /// @param portFile where the port is written once the mock answers
 /// @param instances as `--instance` has them
 /// @param tasks as `--task` has them
-/// @param keyStore of the key for HTTPS on port 443, with the password `changeit`
+/// @param groups as `--group` has them
+/// @param keyStore of the key for HTTPS, with the password `changeit`
+/// @param httpsPort 0 for a free one, which is the second line of the port file
 public record Options(
         Optional<String> listen,
         int port,
         Optional<Path> portFile,
         List<String> instances,
         List<String> tasks,
-        Optional<Path> keyStore) {
+        List<String> groups,
+        Optional<Path> keyStore,
+        int httpsPort) {
 
     static final String USAGE = """
-            usage: Ec2Mock [--listen ADDRESS] [--port PORT] [--port-file FILE]
+            usage: Ec2Mock [--listen ADDRESS] [--port PORT] [--port-file FILE] [--key-store FILE]
                            [--instance id=i-…,address=IP[,NAME=VALUE…]]… [--task id=…[,NAME=VALUE…]]…
+                           [--group name=…[,launch=HOOK][,termination=HOOK]]…
             instance: id address caller zone type imds=both|v2|v1|off tag:KEY
             task: id network=host|bridge|awsvpc address
             """;
@@ -32,12 +37,13 @@ public record Options(
     ///
     /// @param instances as `--instance` has them
     public static Options loopback(String... instances) {
-        return new Options(Optional.empty(), 0, Optional.empty(), List.of(instances), List.of(), Optional.empty());
+        return new Options(
+                Optional.empty(), 0, Optional.empty(), List.of(instances), List.of(), List.of(), Optional.empty(), 0);
     }
 
     /// The same with HTTPS, for callers that know the EC2 API by its real name only, as Consul does.
     public Options withHttps(Path other) {
-        return new Options(listen, port, portFile, instances, tasks, Optional.of(other));
+        return new Options(listen, port, portFile, instances, tasks, groups, Optional.of(other), 443);
     }
 
     static Options parse(String[] args) {
@@ -46,6 +52,8 @@ public record Options(
         Optional<Path> portFile = Optional.empty();
         List<String> instances = new ArrayList<>();
         List<String> tasks = new ArrayList<>();
+        List<String> groups = new ArrayList<>();
+        Optional<Path> keyStore = Optional.empty();
         for (int i = 0; i < args.length; i += 2) {
             if (i + 1 == args.length) {
                 throw new IllegalArgumentException(args[i] + ": a value is expected");
@@ -57,9 +65,11 @@ public record Options(
                 case "--port-file" -> portFile = Optional.of(Path.of(value));
                 case "--instance" -> instances.add(value);
                 case "--task" -> tasks.add(value);
+                case "--group" -> groups.add(value);
+                case "--key-store" -> keyStore = Optional.of(Path.of(value));
                 default -> throw new IllegalArgumentException("unknown option " + args[i]);
             }
         }
-        return new Options(listen, port, portFile, instances, tasks, Optional.empty());
+        return new Options(listen, port, portFile, instances, tasks, groups, keyStore, 0);
     }
 }

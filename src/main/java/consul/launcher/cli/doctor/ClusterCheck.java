@@ -1,6 +1,4 @@
 package consul.launcher.cli.doctor;
-import consul.launcher.consul.ConsulAgents;
-import consul.launcher.health.Feature;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.Problem;
@@ -8,9 +6,10 @@ import consul.launcher.config.Settings;
 import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
-
+import consul.launcher.health.Feature;
 import consul.launcher.operator.recovery.CoverageCheck;
 import java.util.List;
 import java.util.Set;

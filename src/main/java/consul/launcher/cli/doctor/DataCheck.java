@@ -1,7 +1,7 @@
 package consul.launcher.cli.doctor;
-import consul.launcher.datadir.RecoveryFiles;
 
 import consul.launcher.config.Problem;
+import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.launch.DataDirectory;
 import consul.launcher.launch.LaunchPlan;
 import consul.launcher.metadata.Identity;

@@ -1,6 +1,6 @@
 package consul.launcher.operator.aws;
 
-/// Why an AWS API did not do what it was asked for. No failure means that an instance is dead.
+/// Why an AWS API did not do what it was asked for. A failure never proves that an instance is dead.
 ///
 /// @param detail what tells two failures of a kind apart: the denied action, the endpoint, AWS's error code. The same
 ///     for the same failure of another request, so that a log can leave out repetitions
@@ -23,7 +23,7 @@ public record AwsFailure(Kind kind, String detail, String message) implements De
         INCOMPLETE
     }
 
-    /// Of a request that wasn't made, or not to its end.
+    /// The failure of a request that wasn't made, or wasn't finished.
     public static AwsFailure incomplete(String what) {
         return new AwsFailure(Kind.INCOMPLETE, what, what);
     }
@@ -33,20 +33,32 @@ public record AwsFailure(Kind kind, String detail, String message) implements De
         return kind == Kind.THROTTLED || kind == Kind.UNREACHABLE;
     }
 
-    /// The failure of a request, where there is no other result to tell it from.
+    /// An [AwsFailure] as an exception.
     public static final class AwsException extends Exception {
 
         private static final long serialVersionUID = 1;
 
         public final transient AwsFailure failure;
 
+        /// AWS's error code, `NoSuchKey` for example; empty if AWS sent none.
+        public final String code;
+
         public AwsException(Kind kind, String detail, String message) {
             this(new AwsFailure(kind, detail, message));
         }
 
         AwsException(AwsFailure failure) {
+            this(failure, "");
+        }
+
+        AwsException(AwsFailure failure, String code) {
             super(failure.message);
             this.failure = failure;
+            this.code = code;
+        }
+
+        static AwsException incomplete(String what) {
+            return new AwsException(AwsFailure.incomplete(what));
         }
     }
 }

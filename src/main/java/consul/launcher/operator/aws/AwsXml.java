@@ -1,12 +1,14 @@
 package consul.launcher.operator.aws;
 
 import java.io.StringReader;
+import java.util.HashMap;
+import java.util.Map;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/// Reads the XML of AWS's Query protocol.
+/// Reads XML that no client of the SDK reads: EC2's answers, and the parts of others that the SDK ignores.
 final class AwsXml {
 
     /// The documented answers are about ten deep.
@@ -21,6 +23,13 @@ final class AwsXml {
     }
 
     private AwsXml() {}
+
+    /// The texts of a flat document, such as an error, by the names of their elements.
+    static Map<String, String> textsByName(String document) throws XMLStreamException {
+        Map<String, String> texts = new HashMap<>();
+        read(document, (path, text) -> texts.put(path.substring(path.lastIndexOf('/') + 1), text));
+        return texts;
+    }
 
     /// @throws XMLStreamException if the document is not well-formed, or deeper than any of AWS
     static void read(String document, Elements elements) throws XMLStreamException {

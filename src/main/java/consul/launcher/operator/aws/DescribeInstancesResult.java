@@ -1,26 +1,34 @@
 package consul.launcher.operator.aws;
 
 import consul.launcher.operator.aws.Ec2Instance.State;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Result of DescribeInstances: all instances asked for, or a failure. A list with a missing page is a failure.
 public sealed interface DescribeInstancesResult permits DescribeInstancesResult.Instances, AwsFailure {
 
-    record Instances(List<Ec2Instance> all) implements DescribeInstancesResult {
+    /// @param states of all of them, by instance id
+    record Instances(List<Ec2Instance> all, Map<String, State> states) implements DescribeInstancesResult {
 
-        public Instances {
-            all = List.copyOf(all);
+        public Instances(List<Ec2Instance> all) {
+            this(List.copyOf(all), statesOf(all));
+        }
+
+        private static Map<String, State> statesOf(List<Ec2Instance> all) {
+            Map<String, State> states = new HashMap<>();
+            all.forEach(instance -> states.putIfAbsent(instance.id(), instance.state()));
+            return Collections.unmodifiableMap(states);
         }
     }
 
     /// The state of an instance; empty if that isn't in the answer.
     default Optional<State> state(String id) {
-        return this instanceof Instances(List<Ec2Instance> all)
-                ? all.stream()
-                        .filter(instance -> instance.id().equals(id))
-                        .map(Ec2Instance::state)
-                        .findFirst()
-                : Optional.empty();
+        if (this instanceof Instances found) {
+            return Optional.ofNullable(found.states().get(id));
+        }
+        return Optional.empty();
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javax.xml.stream.XMLStreamException;
 
@@ -15,48 +16,77 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
     private static final String INSTANCE = RESERVATIONS + "/item/instancesSet/item";
     private static final String TAG = INSTANCE + "/tagSet/item";
 
+    /// Where an instance has addresses, the preferred one first.
+    private static final List<String> ADDRESSES =
+            List.of("/privateIpAddress", "/ipv6Address", "/networkInterfaceSet/item/ipv6AddressesSet/item/ipv6Address");
+
     /// Every instance of an autoscaling group has this tag, with the group's name.
     private static final String GROUP = "aws:autoscaling:groupName";
 
     /// @throws XMLStreamException if it is not a whole answer of DescribeInstances
     static InstancesPage read(String xml) throws XMLStreamException {
-        List<Ec2Instance> instances = new ArrayList<>();
-        Map<String, String> texts = new HashMap<>();
-        AwsXml.read(xml, (path, text) -> {
-            texts.putIfAbsent(path, text);
-            if (path.equals(TAG)) {
-                String value = texts.getOrDefault(TAG + "/value", "");
-                if (texts.getOrDefault(TAG + "/key", "").equals(GROUP) && !value.isEmpty()) {
-                    texts.put(INSTANCE + GROUP, value);
-                }
-                texts.keySet().removeIf(each -> each.startsWith(TAG));
-            }
-            if (path.equals(INSTANCE)) {
-                instances.add(instance(texts));
-                texts.keySet().removeIf(each -> each.startsWith(INSTANCE));
-            }
-        });
-        if (!texts.containsKey(RESERVATIONS)) {
-            throw new XMLStreamException("it is no whole DescribeInstancesResponse");
+        Collector collector = new Collector();
+        AwsXml.read(xml, collector);
+        if (!collector.hasReservations) {
+            throw new XMLStreamException("it is not a complete DescribeInstancesResponse");
         }
-        return new InstancesPage(instances, texts.getOrDefault(RESPONSE + "/nextToken", ""));
+        return new InstancesPage(collector.instances, collector.nextToken);
     }
 
-    private static Ec2Instance instance(Map<String, String> texts) throws XMLStreamException {
-        String id = texts.getOrDefault(INSTANCE + "/instanceId", "");
-        String state = texts.getOrDefault(INSTANCE + "/instanceState/name", "");
-        if (id.isEmpty() || state.isEmpty()) {
-            throw new XMLStreamException("an instance has no id or no state");
+    /// Collects the instances of a page, element by element.
+    private static final class Collector implements AwsXml.Elements {
+
+        private final List<Ec2Instance> instances = new ArrayList<>();
+        private boolean hasReservations;
+        private String nextToken = "";
+
+        /// The first text at each path of the current instance.
+        private final Map<String, String> texts = new HashMap<>();
+
+        private Optional<String> group = Optional.empty();
+
+        @Override
+        public void end(String path, String text) throws XMLStreamException {
+            switch (path) {
+                case RESERVATIONS -> hasReservations = true;
+                case RESPONSE + "/nextToken" -> nextToken += text;
+                case TAG -> endTag();
+                case INSTANCE -> endInstance();
+                default -> texts.putIfAbsent(path, text);
+            }
         }
-        Optional<String> address = List.of(
-                        "/privateIpAddress",
-                        "/ipv6Address",
-                        "/networkInterfaceSet/item/ipv6AddressesSet/item/ipv6Address")
-                .stream()
-                .map(path -> texts.getOrDefault(INSTANCE + path, ""))
-                .filter(text -> !text.isEmpty())
-                .findFirst();
-        return new Ec2Instance(
-                id, Ec2Instance.State.of(state), address, Optional.ofNullable(texts.get(INSTANCE + GROUP)));
+
+        private void endTag() {
+            String key = take(TAG + "/key");
+            String value = take(TAG + "/value");
+            if (key.equals(GROUP) && !value.isEmpty()) {
+                group = Optional.of(value);
+            }
+        }
+
+        private void endInstance() throws XMLStreamException {
+            String id = take(INSTANCE + "/instanceId");
+            String state = take(INSTANCE + "/instanceState/name");
+            if (id.isEmpty() || state.isEmpty()) {
+                throw new XMLStreamException("an instance has no id or no state");
+            }
+            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), address(), group));
+            texts.clear();
+            group = Optional.empty();
+        }
+
+        private Optional<String> address() {
+            for (String path : ADDRESSES) {
+                String address = take(INSTANCE + path);
+                if (!address.isEmpty()) {
+                    return Optional.of(address);
+                }
+            }
+            return Optional.empty();
+        }
+
+        private String take(String path) {
+            return Objects.requireNonNullElse(texts.remove(path), "");
+        }
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.Origin;
-import consul.launcher.config.Proxies;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
@@ -30,12 +29,11 @@ final class AutoScalingClientTest {
     @AutoClose
     private final ScriptedEc2 api = new ScriptedEc2();
 
-    private final AwsClient http = new AwsClient(
-            new AwsService("Auto Scaling", "2011-01-01", api.endpoint(), "eu-central-1"),
-            Proxies.from(new Environment(Map.of())),
-            new Ec2Credentials("the test", () -> ScriptedEc2.CREDENTIALS),
-            Duration.ofSeconds(30),
-            BackoffStrategy.retryImmediately());
+    private final AutoScalingApi http = new AutoScalingApi(
+            ScriptedEc2.http(
+                    "Auto Scaling", api.endpoint(), Settings.read(new Environment(Map.of())), Duration.ofSeconds(30)),
+            new CredentialSource("the test", () -> ScriptedEc2.CREDENTIALS),
+            new Retries(4, BackoffStrategy.retryImmediately()));
 
     private static final Identity IDENTITY = Identity.unknown()
             .withNodeMeta("instance-id", new Sourced<>("i-0123456789abcdef0", Origin.metadata("the test")));
@@ -69,13 +67,13 @@ final class AutoScalingClientTest {
         assertTrue(String.valueOf(request.getHeaders().get("Authorization"))
                 .contains("/eu-central-1/autoscaling/aws4_request"));
         assertEquals(
-                "Action=CompleteLifecycleAction&Version=2011-01-01&AutoScalingGroupName=servers"
-                        + "&LifecycleHookName=launch&LifecycleActionResult=CONTINUE&InstanceId=i-0123456789abcdef0",
+                "Action=CompleteLifecycleAction&Version=2011-01-01&LifecycleHookName=launch"
+                        + "&AutoScalingGroupName=servers&LifecycleActionResult=CONTINUE&InstanceId=i-0123456789abcdef0",
                 String.valueOf(
                         request.getBody() == null ? "" : request.getBody().utf8()));
         assertEquals(
-                "Action=RecordLifecycleActionHeartbeat&Version=2011-01-01&AutoScalingGroupName=servers"
-                        + "&LifecycleHookName=launch&InstanceId=i-0123456789abcdef0",
+                "Action=RecordLifecycleActionHeartbeat&Version=2011-01-01&LifecycleHookName=launch"
+                        + "&AutoScalingGroupName=servers&InstanceId=i-0123456789abcdef0",
                 api.form());
     }
 
@@ -114,7 +112,7 @@ final class AutoScalingClientTest {
 
         client.tryPermission(operation, "launch");
         String form = api.form();
-        assertTrue(form.matches(".*&LifecycleActionToken=[0-9a-f-]{36}"), form);
+        assertTrue(form.matches(".*&LifecycleActionToken=[0-9a-f-]{36}(&.*)?"), form);
         assertTrue(!form.contains("InstanceId"), form);
     }
 
@@ -137,7 +135,7 @@ final class AutoScalingClientTest {
         "AWS_ENDPOINT_URL_AUTO_SCALING=http://own.local, http://own.local",
         "AWS_USE_DUALSTACK_ENDPOINT=true, https://autoscaling.eu-central-1.api.aws",
     })
-    void isAskedWhereTheVariablesSay(String variable, URI endpoint) {
+    void isAskedWhereTheVariablesSay(String variable, URI endpoint) throws AwsException {
         String[] pair = variable.split("=", 2);
         Settings settings = Settings.read(new Environment(Map.of(pair[0], pair[1])));
         assertEquals(

@@ -48,7 +48,7 @@ final class Ec2ClientProxyTest {
 
     private static DescribeInstancesResult ask(String endpoint, Map<String, String> variables) {
         Ec2Client client = ScriptedEc2.client(
-                URI.create(endpoint), variables, new Ec2Credentials("the test", () -> ScriptedEc2.CREDENTIALS));
+                URI.create(endpoint), variables, new CredentialSource("the test", () -> ScriptedEc2.CREDENTIALS));
         return client.byIds(List.of("i-1"), Ec2Client.TIMEOUT);
     }
 

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.Settings;
+import consul.launcher.mockec2.Ec2Mock;
+import consul.launcher.mockec2.Options;
 import consul.launcher.operator.aws.AwsFailure.Kind;
 import consul.launcher.testkit.MockServers;
 import java.io.ByteArrayInputStream;
@@ -20,10 +22,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
@@ -45,12 +49,12 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 
-/// What should have a limit of its own must not stall the others when it loses it.
+/// The timeout ends a test whose subject has lost its own limit.
 @Timeout(60)
 final class Ec2ClientTest {
 
     private static final Duration LONG = Duration.ofMinutes(10);
-    private static final Ec2Credentials CREDENTIALS = new Ec2Credentials("the test", () -> ScriptedEc2.CREDENTIALS);
+    private static final CredentialSource CREDENTIALS = new CredentialSource("the test", () -> ScriptedEc2.CREDENTIALS);
     private static final MockResponse SILENCE = new MockResponse.Builder()
             .onResponseStart(SocketEffect.Stall.INSTANCE)
             .build();
@@ -130,6 +134,31 @@ final class Ec2ClientTest {
     }
 
     @Test
+    void readsFiveThousandInstancesInOneAnswerAndByTheirIds() {
+        try (Ec2Mock mock = Ec2Mock.start(Options.loopback())) {
+            List<String> all = new ArrayList<>();
+            for (int i = 0; i < 5_000; i++) {
+                all.add("i-%017d".formatted(i));
+                mock.command("launch", "id=" + all.getLast() + ",address=10.0.0.1,tag:k=v");
+            }
+            Ec2Client client = ScriptedEc2.client(
+                    URI.create(mock.endpoint("127.0.0.1")), Map.of("TAG_KEY", "k", "TAG_VALUE", "v"), CREDENTIALS);
+
+            assertEquals(all, ids(client.tagged(LONG)));
+            assertEquals(all, ids(client.byIds(all, LONG)));
+        }
+    }
+
+    @Test
+    void failsWhereOnlySomeOfManyIdsAreAnswered() {
+        ec2.answers(page("", instance("i-1", "running")));
+        ec2.answers(403, error("UnauthorizedOperation", "no"));
+        List<String> many = IntStream.range(0, 101).mapToObj(i -> "i-" + i).toList();
+
+        failure(Kind.DENIED, client.byIds(many, LONG));
+    }
+
+    @Test
     void failsWhereAPageIsMissing() {
         ec2.answers(page("t1", instance("i-1", "running")));
         ec2.answers(403, error("UnauthorizedOperation", "no"));
@@ -155,7 +184,7 @@ final class Ec2ClientTest {
         Ec2Client client = ScriptedEc2.client(
                 ec2.endpoint(),
                 Map.of("TAG_KEY", "Name", "TAG_VALUE", "a b*ü"),
-                new Ec2Credentials("a role", () -> role));
+                new CredentialSource("a role", () -> role));
         client.tagged(LONG);
 
         RecordedRequest request = ec2.request();
@@ -268,7 +297,7 @@ final class Ec2ClientTest {
     @Test
     void refusesAnAnswerWithoutEnd() {
         Buffer body = new Buffer();
-        while (body.size() <= AwsClient.MAX_RESPONSE_BYTES) {
+        while (body.size() <= AwsHttp.MAX_RESPONSE_BYTES) {
             body.writeUtf8("<DescribeInstancesResponse>");
         }
         ec2.server.enqueue(new MockResponse.Builder().body(body).build());
@@ -306,7 +335,7 @@ final class Ec2ClientTest {
     @Test
     void givesEc2ItsTimeWhereCredentialsTookAllOfIt() {
         Duration limit = Duration.ofSeconds(2);
-        Ec2Credentials slow = new Ec2Credentials("a slow source", () -> {
+        CredentialSource slow = new CredentialSource("a slow source", () -> {
             LockSupport.parkNanos(limit.toNanos());
             return ScriptedEc2.CREDENTIALS;
         });
@@ -344,12 +373,13 @@ final class Ec2ClientTest {
             String message = failure(Kind.UNREACHABLE, client.byIds(List.of("i-1"), LONG))
                     .message();
             assertTrue(message.contains("certificat") && message.contains("4 attempts"), message);
+            assertTrue(message.endsWith("name its PEM file in AWS_CA_BUNDLE"), message);
         }
     }
 
     @Test
     void saysWhereCredentialsAreMissing() {
-        Ec2Credentials none = new Ec2Credentials("the task role", () -> {
+        CredentialSource none = new CredentialSource("the task role", () -> {
             throw new IllegalStateException("HTTP 404");
         });
         Ec2Client client = ScriptedEc2.client(ec2.endpoint(), Map.of(), none);

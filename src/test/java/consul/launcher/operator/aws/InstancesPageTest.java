@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What should have a limit of its own must not stall the others when it loses it.
+/// The timeout ends a test whose subject has lost its own limit.
 @Timeout(60)
 final class InstancesPageTest {
 

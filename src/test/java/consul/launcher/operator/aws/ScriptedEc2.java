@@ -1,15 +1,15 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.AgentSettings;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import consul.launcher.config.Environment;
-import consul.launcher.config.Proxies;
 import consul.launcher.config.Settings;
 import consul.launcher.testkit.ScriptedServer;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import mockwebserver3.MockResponse;
-import org.junit.jupiter.api.Assertions;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
@@ -33,29 +33,28 @@ final class ScriptedEc2 extends ScriptedServer {
         return client(
                 endpoint(),
                 Map.of("TAG_KEY", key, "TAG_VALUE", value),
-                new Ec2Credentials("the test", () -> CREDENTIALS));
+                new CredentialSource("the test", () -> CREDENTIALS));
     }
 
-    static Ec2Client client(URI endpoint, Map<String, String> variables, Ec2Credentials credentials) {
+    static Ec2Client client(URI endpoint, Map<String, String> variables, CredentialSource credentials) {
         return client(endpoint, variables, credentials, Duration.ofSeconds(30), BackoffStrategy.retryImmediately());
     }
 
     static Ec2Client client(
             URI endpoint,
             Map<String, String> variables,
-            Ec2Credentials credentials,
+            CredentialSource credentials,
             Duration attemptTimeout,
             BackoffStrategy backoff) {
-        Settings all = Settings.read(new Environment(variables));
-        all.problems(Settings.Part.PROXY).forEach(problem -> Assertions.fail(problem.line()));
-        Proxies proxies = all.ec2Api().proxies();
-        AwsClient api = new AwsClient(
-                new AwsService("EC2", "2016-11-15", endpoint, "eu-central-1"),
-                proxies,
-                credentials,
-                attemptTimeout,
-                backoff);
-        return new Ec2Client(AgentSettings.from(new Environment(variables)).tag(), () -> api);
+        Settings settings = Settings.read(new Environment(variables));
+        assertEquals(List.of(), settings.problems(Settings.Part.PROXY));
+        Ec2Api api = new Ec2Api(http("EC2", endpoint, settings, attemptTimeout), credentials, new Retries(4, backoff));
+        return new Ec2Client(settings.agent().tag(), () -> api);
+    }
+
+    static AwsHttp http(String service, URI endpoint, Settings settings, Duration timeout) {
+        var limits = new AwsHttp.Limits(timeout, timeout.multipliedBy(2), AwsHttp.Content.DOCUMENT);
+        return new AwsHttp(new AwsService(service, endpoint, "eu-central-1"), settings, limits);
     }
 
     void answers(String body) {

@@ -8,6 +8,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.Settings;
 import consul.launcher.testkit.ScriptedServer;
 import consul.launcher.testkit.SnapshotFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
+import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -55,6 +57,7 @@ final class S3SnapshotStoreTest {
 
     private static String page(String next, String... keys) {
         StringBuilder page = new StringBuilder("<ListBucketResult xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">");
+        page.append("<EncodingType>url</EncodingType>");
         for (String key : keys) {
             page.append("<Contents><Key>").append(key).append("</Key><Size>7</Size></Contents>");
         }
@@ -80,7 +83,7 @@ final class S3SnapshotStoreTest {
         RecordedRequest second = server.request();
         assertEquals("a+b=", second.getUrl().queryParameter("continuation-token"));
         assertEquals("a/b+c/", second.getUrl().queryParameter("prefix"));
-        assertEquals("/bucket/", second.getUrl().encodedPath());
+        assertEquals("/bucket", second.getUrl().encodedPath());
     }
 
     /// The first question goes to a region that may be the wrong one.
@@ -114,6 +117,64 @@ final class S3SnapshotStoreTest {
 
         SnapshotStore store = store("s3://bucket");
         assertEquals(1, store.list().size());
+    }
+
+    @Test
+    void findsTheBucketsRegionInTheBodyOfAnError() throws Exception {
+        server.answers(400, "<Error><Code>AuthorizationHeaderMalformed</Code><Region>eu-west-1</Region></Error>");
+        server.answers(200, "text");
+
+        assertEquals(Optional.of("text"), store("s3://bucket").readText("cluster"));
+        server.request();
+        assertTrue(authorization().contains("/eu-west-1/s3/aws4_request"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, ''",
+        "200, <html>Sign in</html>",
+        "200, <ListBucketResult>",
+        "403, <html><br></html>",
+        "404, ''",
+        "301, ''"
+    })
+    void takesNoOtherAnswerForAnEmptyBucket(int status, String body) throws Exception {
+        server.answers(status, body);
+
+        String message = message(store("s3://bucket")::list);
+        assertTrue(message.contains("is not one of the S3 API"), message);
+        assertEquals(1, server.count());
+    }
+
+    @Test
+    void takesNoOtherAnswerForAMissingText() throws Exception {
+        server.answers(404, "<html>NoSuchKey</html>");
+        server.answers(200, "x".repeat(5 << 20));
+
+        SnapshotStore store = store("s3://bucket");
+        assertTrue(message(() -> store.readText("cluster")).contains("is not one of the S3 API (HTTP 404"));
+        assertTrue(message(() -> store.readText("cluster")).contains("(more than 4194304 bytes)"));
+    }
+
+    @Test
+    void downloadsAgainAfterABrokenConnection() throws Exception {
+        String content = "x".repeat(5 << 20);
+        server.answers(new MockResponse.Builder().body(content).onResponseBody(new SocketEffect.CloseSocket()));
+        server.answers(200, content);
+        Path file = home.resolve("copy");
+
+        store("s3://bucket").copy(SnapshotName.parse(FIRST).orElseThrow(), file);
+
+        assertEquals(content.length(), Files.size(file));
+    }
+
+    @Test
+    void saysThatS3CannotBeReached() throws Exception {
+        SnapshotStore store = store("s3://bucket");
+        server.close();
+
+        String message = message(store::list);
+        assertTrue(message.contains("can't be reached (Connection refused, 4 attempts)"), message);
     }
 
     @Test

@@ -35,7 +35,7 @@ import software.amazon.awssdk.core.SdkSystemSetting;
 
 /// The SDK reads its variables from the process; a test sets the properties that it prefers to them.
 @Isolated
-final class Ec2CredentialsTest {
+final class CredentialSourceTest {
 
     private static final String RELATIVE = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
     private static final String FULL = "AWS_CONTAINER_CREDENTIALS_FULL_URI";
@@ -82,8 +82,8 @@ final class Ec2CredentialsTest {
         return requests.stream().map(RecordedRequest::getTarget).collect(Collectors.toSet());
     }
 
-    private static Ec2Credentials from(Map<String, String> variables) {
-        return Ec2Credentials.from(new Environment(variables));
+    private static CredentialSource from(Map<String, String> variables) {
+        return CredentialSource.from(new Environment(variables));
     }
 
     @Test
@@ -107,7 +107,7 @@ final class Ec2CredentialsTest {
     void asksForTheTaskRole() {
         set(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI, "/v2/credentials/1");
         answers("ASIATASK");
-        Ec2Credentials credentials = from(Map.of(RELATIVE, "/v2/credentials/1"));
+        CredentialSource credentials = from(Map.of(RELATIVE, "/v2/credentials/1"));
 
         AwsSessionCredentials role = assertInstanceOf(
                 AwsSessionCredentials.class, credentials.provider().resolveCredentials());
@@ -136,7 +136,7 @@ final class Ec2CredentialsTest {
     void doesNotGoOnAsTheInstanceWhereTheTaskRoleIsRefused() {
         set(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI, "/v2/credentials/1");
         answer = reply(403, "{\"code\":\"AccessDenied\",\"message\":\"no role for this task\"}");
-        Ec2Credentials credentials = from(Map.of(RELATIVE, "/v2/credentials/1"));
+        CredentialSource credentials = from(Map.of(RELATIVE, "/v2/credentials/1"));
 
         assertThrows(RuntimeException.class, () -> credentials.provider().resolveCredentials());
         assertEquals(Set.of("/v2/credentials/1"), asked());
@@ -146,7 +146,7 @@ final class Ec2CredentialsTest {
     @ValueSource(strings = {"auto", "none"})
     void asksTheInstanceProfileElseWhereverTheIdentityIsFrom(String metadata) {
         try (Ec2Mock mock = Ec2Mock.start(Options.loopback("id=i-0a,address=127.0.1.7"))) {
-            Ec2Credentials credentials = from(Map.of(
+            CredentialSource credentials = from(Map.of(
                     "CONSUL_METADATA", metadata, "AWS_EC2_METADATA_SERVICE_ENDPOINT", mock.endpoint("127.0.1.7")));
 
             AwsSessionCredentials profile = assertInstanceOf(
@@ -159,7 +159,7 @@ final class Ec2CredentialsTest {
 
     @Test
     void asksNobodyWhereMetadataIsDisabled() {
-        Ec2Credentials credentials = from(Map.of("AWS_EC2_METADATA_DISABLED", "TRUE"));
+        CredentialSource credentials = from(Map.of("AWS_EC2_METADATA_DISABLED", "TRUE"));
 
         IllegalStateException failure = assertThrows(
                 IllegalStateException.class, () -> credentials.provider().resolveCredentials());

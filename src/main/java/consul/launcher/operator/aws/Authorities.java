@@ -1,0 +1,83 @@
+package consul.launcher.operator.aws;
+
+import consul.launcher.config.Environment;
+import consul.launcher.config.FileErrors;
+import consul.launcher.config.Variables;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.OkHttpClient;
+import org.jspecify.annotations.Nullable;
+
+/// The certificate authorities that are trusted for AWS's APIs: the JVM's own, and those in the PEM files that
+/// `AWS_CA_BUNDLE` and `SSL_CERT_FILE` name.
+///
+/// @param unusable what is wrong with the files. It is only reported when a certificate is refused, since the
+///     variables may be meant for another program
+record Authorities(List<Certificate> added, List<String> unusable) {
+
+    static Authorities from(Environment environment) {
+        List<Certificate> added = new ArrayList<>();
+        List<String> unusable = new ArrayList<>();
+        for (String variable : List.of(Variables.AWS_CA_BUNDLE.name(), Variables.SSL_CERT_FILE.name())) {
+            String file = environment.get(variable).orElse("");
+            if (file.isEmpty()) {
+                continue;
+            }
+            try (InputStream in = Files.newInputStream(Path.of(file))) {
+                added.addAll(CertificateFactory.getInstance("X.509").generateCertificates(in));
+            } catch (IOException e) {
+                unusable.add(variable + " names " + file + ", which can't be read (" + FileErrors.describe(e) + ")");
+            } catch (CertificateException e) {
+                unusable.add(variable + " names " + file + ", which is not a PEM file of certificates");
+            }
+        }
+        return new Authorities(added, unusable);
+    }
+
+    /// What to do about a certificate that was refused.
+    String remedy() {
+        String remedy = "if a private authority signed the certificate, name its PEM file in AWS_CA_BUNDLE";
+        return unusable.isEmpty() ? remedy : remedy + "; " + String.join("; ", unusable);
+    }
+
+    void addTo(OkHttpClient.Builder client) {
+        if (added.isEmpty()) {
+            return;
+        }
+        try {
+            List<Certificate> all = new ArrayList<>(added);
+            all.addAll(List.of(trustManager(null).getAcceptedIssuers()));
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate certificate : all) {
+                store.setCertificateEntry("authority-" + store.size(), certificate);
+            }
+            X509TrustManager trust = trustManager(store);
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(null, new TrustManager[] {trust}, null);
+            client.sslSocketFactory(tls.getSocketFactory(), trust);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("TLS can't be set up", e);
+        }
+    }
+
+    /// @param store null for the JVM's own
+    private static X509TrustManager trustManager(@Nullable KeyStore store) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+}

@@ -1,0 +1,70 @@
+package consul.launcher.operator.aws;
+
+import consul.launcher.config.Booleans;
+import consul.launcher.config.Environment;
+import consul.launcher.config.MetadataSettings;
+import consul.launcher.config.Variables;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import java.util.List;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+
+/// The credentials that sign requests. The environment decides for one source, and only that one is asked: a task
+/// without its role must not go on with that of its instance.
+///
+/// The SDK's providers keep what they got, get it anew before it expires, and read their own variables
+/// (`AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE`, `AWS_EC2_METADATA_V1_DISABLED`, …) from the process, not from the
+/// [Environment].
+///
+/// @param source for people
+record CredentialSource(String source, AwsCredentialsProvider provider) {
+
+    private static final String KEY = Variables.AWS_ACCESS_KEY_ID.name();
+    private static final String SECRET = Variables.AWS_SECRET_ACCESS_KEY.name();
+    private static final String RELATIVE = Variables.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI.name();
+    private static final String FULL = Variables.AWS_CONTAINER_CREDENTIALS_FULL_URI.name();
+
+    static CredentialSource from(Environment environment) {
+        String key = environment.get(KEY).orElse("");
+        String secret = environment.get(SECRET).orElse("");
+        if (!key.isEmpty() && !secret.isEmpty()) {
+            String token = environment.get(Variables.AWS_SESSION_TOKEN.name()).orElse("");
+            AwsCredentials given = token.isEmpty()
+                    ? AwsBasicCredentials.create(key, secret)
+                    : AwsSessionCredentials.create(key, secret, token);
+            return new CredentialSource("the variable " + KEY, StaticCredentialsProvider.create(given));
+        }
+        for (String variable : List.of(RELATIVE, FULL)) {
+            if (environment.get(variable).isPresent()) {
+                return new CredentialSource(
+                        "the task role (" + variable + ")",
+                        ContainerCredentialsProvider.builder().build());
+            }
+        }
+        String disabled = environment.get(MetadataSettings.DISABLED).orElse("");
+        if (Booleans.ofAws(disabled).orElse(false)) {
+            return new CredentialSource("anywhere", () -> {
+                throw new IllegalStateException("neither " + KEY + " and " + SECRET + " nor " + RELATIVE
+                        + " is set, and " + MetadataSettings.DISABLED + " is true");
+            });
+        }
+        InstanceProfileCredentialsProvider.Builder profile = InstanceProfileCredentialsProvider.builder();
+        environment.get(MetadataSettings.ENDPOINT).ifPresent(profile::endpoint);
+        return new CredentialSource("the instance profile (EC2 metadata)", profile.build());
+    }
+
+    /// Also called before each call by an SDK client, whose exception doesn't tell missing credentials from others.
+    AwsCredentials resolve(AwsErrors errors) throws AwsException {
+        try {
+            return provider.resolveCredentials();
+        } catch (RuntimeException e) {
+            // The SDK has retried already. A wrong variable can lead to any kind of exception.
+            throw errors.noCredentials(source, String.valueOf(e.getMessage()));
+        }
+    }
+}
