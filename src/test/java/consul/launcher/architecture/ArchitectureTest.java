@@ -1,4 +1,5 @@
 package consul.launcher.architecture;
+import java.util.List;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -19,47 +20,51 @@ final class ArchitectureTest {
 
     private static final String ROOT = "consul.launcher.";
 
-    /// Which packages each package may use besides itself; `cli` may use all.
-    private static final Map<String, Set<String>> ARROWS = Map.ofEntries(
-            Map.entry("json", Set.of()),
-            Map.entry("http", Set.of()),
-            Map.entry("config", Set.of("json")),
-            Map.entry("container", Set.of("config", "json")),
-            Map.entry("metadata", Set.of("config", "http", "json")),
-            Map.entry("ec2", Set.of("config", "http", "json", "metadata")),
-            Map.entry("datadir", Set.of("config")),
-            Map.entry("command", Set.of("config", "datadir", "json", "metadata")),
-            Map.entry("consul", Set.of("config", "http", "json")),
-            Map.entry("process", Set.of("config")),
-            Map.entry("watch", Set.of("command", "config", "consul", "ec2", "metadata", "process", "snapshot")),
-            Map.entry("recovery", Set.of("config", "consul", "ec2", "json", "process")),
-            Map.entry("snapshot", Set.of("config", "consul", "ec2", "http", "json")));
+    /// Each package may use those before it.
+private static final List<String> LAUNCHER = List.of("json", "http", "config", "container", "metadata", "datadir", "command", "consul", "process", "protocol", "health", "dispatch", "watch", "launch");
+
+private static final List<String> OPERATOR = List.of("operator.aws", "operator.cluster", "operator.task", "operator.join", "operator.hooks", "operator.recovery", "operator.snapshot", "operator");
 
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/"))
             .importPackages("consul.launcher");
 
     static Stream<String> packages() {
-        return ARROWS.keySet().stream().sorted();
-    }
+        return Stream.concat(LAUNCHER.stream(), OPERATOR.stream());
+}
 
-    @ParameterizedTest
-    @MethodSource("packages")
-    void usesOnlyThePackagesThatItMay(String name) {
-        String[] others = Stream.concat(packages(), Stream.of("cli"))
-                .filter(other -> !other.equals(name)
-                        && !ARROWS.getOrDefault(name, Set.of()).contains(other))
-                .map(other -> ROOT + other + "..")
-                .toArray(String[]::new);
-        noClasses()
-                .that(resideInAPackage(ROOT + name + ".."))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(others))
-                .check(MAIN);
-    }
+@Test
+void keepsTheOperatorAndItsLibrariesOutOfTheLauncher() {
+noClasses().that().resideOutsideOfPackages(ROOT + "operator..", ROOT + "cli..").should()
+.dependOnClassesThat(resideInAnyPackage(ROOT + "operator..", ROOT + "cli..", "software.amazon..", "picocli..")).check(MAIN);
+}
 
-    @Test
-    void hasNoCycles() {
+@Test
+void usesTheAwsSdkInOnePackage() {
+noClasses().that().resideOutsideOfPackage(ROOT + "operator.aws").should().dependOnClassesThat(resideInAPackage("software.amazon..")).check(MAIN);
+}
+
+@Test
+void leavesConsulsProcessToTheLauncher() {
+noClasses().that(resideInAPackage(ROOT + "operator..")).should()
+.dependOnClassesThat(resideInAnyPackage(ROOT + "process", ROOT + "dispatch", ROOT + "watch")).check(MAIN);
+}
+
+@Test
+void givesPoliciesNoClockClientOrFile() {
+noClasses().that().haveNameMatching(".*(Policy|WakeRule)").should().dependOnClassesThat()
+.haveNameMatching(".*(Client|Observer|Agents|Store|Files|InstantSource|\\.Log)").check(MAIN);
+}
+
+@ParameterizedTest
+@MethodSource("packages")
+void usesOnlyThePackagesBeforeIt(String name) {
+Stream<String> later = packages().dropWhile(other -> !other.equals(name)).skip(1);
+String[] forbidden = Stream.concat(later, Stream.of("cli..")).map(other -> ROOT + other).toArray(String[]::new);
+noClasses().that(resideInAPackage(ROOT + name)).should().dependOnClassesThat(resideInAnyPackage(forbidden)).check(MAIN);
+}
+
+@Test void hasNoCycles() {
         slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(MAIN);
     }
 

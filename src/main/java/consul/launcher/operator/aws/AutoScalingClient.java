@@ -94,7 +94,7 @@ public final class AutoScalingClient {
             group = switch (ec2.byIds(List.of(instance), Ec2Client.TIMEOUT)) {
                 case AwsFailure failure -> throw new AwsException(failure);
                 case Instances found ->
-                    found.all().isEmpty() ? Optional.empty() : found.getFirst().group();
+                    found.all().isEmpty() ? Optional.empty() : found.all().getFirst().group();
             };
         }
         if (group.isEmpty()) {
