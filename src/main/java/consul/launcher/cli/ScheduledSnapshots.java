@@ -28,8 +28,8 @@ record ScheduledSnapshots(LauncherContext context, ConsulClient agent) {
                 identity.instanceId().orElse(""), new ConsulAgents(agent, agent::at), ec2, context.clock());
         RecoveryFiles files =
                 new RecoveryFiles(settings.container().dataDirectory().value());
-        new SnapshotTask(settings, agent, observer, files, log).runOnce();
-        return 0;
+        boolean reported = new SnapshotTask(settings, agent, observer, files, log).runOnce();
+        return reported ? 0 : 1;
     }
 
     private Identity identity() {

@@ -12,11 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Whether there is a snapshot as young as it should be.
+/// Whether the newest snapshot is as young as the schedule promises.
 ///
-/// @param text which is the newest, or what is wrong
-/// @param remedy what this server's launcher met when it last took one, or where to look; empty if nothing is wrong, or
-/// `text` has it
+/// @param text names the newest snapshot, or says what is wrong
+/// @param remedy the trouble of this server's last round, or where to look; empty if there is nothing to add
 record SnapshotStatus(boolean good, String text, String remedy) {
 
     /// Asks the store.
@@ -39,19 +38,19 @@ record SnapshotStatus(boolean good, String text, String remedy) {
         }
         StoredSnapshot newest = all.getFirst();
         Duration age = Duration.between(newest.name().time(), now);
-        boolean good =
-                age.compareTo(settings.snapshot().interval().multipliedBy(2).plusMinutes(1)) <= 0;
-        return new SnapshotStatus(
-                good,
-                "the newest is " + SnapshotText.age(age) + " old: " + newest.name() + " in " + place,
-                good ? trouble : remedy);
+        Duration oldestAllowed = settings.snapshot().interval().multipliedBy(2).plusMinutes(1);
+        String text = "the newest is " + SnapshotText.age(age) + " old: " + newest.name() + " in " + place;
+        if (age.compareTo(oldestAllowed) > 0) {
+            return new SnapshotStatus(false, text, remedy);
+        }
+        return new SnapshotStatus(true, text, trouble);
     }
 
     private static String trouble(Path data) {
         try {
             return SnapshotReport.read(new RecoveryFiles(data)).trouble();
         } catch (IOException e) {
-            return "what the last one met can't be read: " + e;
+            return "the outcome of the last scheduled snapshot can't be read: " + e;
         }
     }
 }

@@ -44,7 +44,7 @@ public final class WatchNotes {
         hooks.launch()
                 .ifPresent(
                         hook -> diagnostics.note("launch hook " + hook + " is completed once this server is a healthy"
-                                + " voter and the cluster can bear the loss of one"));
+                                + " voter and the cluster can survive the loss of one"));
         if (hooks.termination().isPresent() && settings.agent().leave() == LeaveMode.NEVER) {
             diagnostics.warn("with CONSUL_LEAVE=never the termination hook isn't completed: unset one of them");
         } else {

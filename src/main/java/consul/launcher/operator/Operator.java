@@ -4,6 +4,7 @@ import consul.launcher.config.Log;
 import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Settings;
 import consul.launcher.json.JsonException;
+import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.Duty;
@@ -39,6 +40,7 @@ public final class Operator {
             return;
         }
         Thread.ofPlatform().daemon().name("heartbeat").start(launcher::sendHeartbeats);
+        ScratchDirectory.deleteAbandoned(settings.environment());
         TaskFactory factory = new TaskFactory(settings.with(assignment.variables()), assignment, launcher, log);
         while (launcher.receive().orElse(null) instanceof Call call) {
             Task task = tasks.computeIfAbsent(call.duty(), factory::create);

@@ -2,15 +2,13 @@ package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Settings;
-import consul.launcher.launch.NewServer;
-import consul.launcher.operator.snapshot.SnapshotRound.Report;
+import consul.launcher.datadir.NewServerMark;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.snapshot.SnapshotReport;
 import consul.launcher.testkit.EarlierRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +20,9 @@ final class EarlierSnapshotStateTest {
     void readsSinceWhenAServerIsNewAndWhenASnapshotIsDue(@TempDir Path data) throws IOException {
         EarlierRelease.copy("f3ecaa7/new-server", data);
 
-        Report report = new SnapshotProcess(Settings.read(new Environment(Map.of())), data).report();
+        SnapshotReport report = SnapshotReport.read(new RecoveryFiles(data));
 
-        assertEquals(new Report(Optional.of(Instant.parse("2026-12-25T01:28:09.746Z")), ""), report);
-        assertEquals(Optional.of(Instant.parse("2026-12-25T01:27:54.052Z")), NewServer.marked(data));
+        assertEquals(new SnapshotReport(Optional.of(Instant.parse("2026-12-25T01:28:09.746Z")), ""), report);
+        assertEquals(Optional.of(Instant.parse("2026-12-25T01:27:54.052Z")), new NewServerMark(data).read());
     }
 }

@@ -42,7 +42,7 @@ final class HookPolicy {
         boolean shouldSurviveLoss = expected == 0 || expected >= SMALLEST_REDUNDANT_CLUSTER;
         if (shouldSurviveLoss && !survivesLoss) {
             String count = healthy.size() + " healthy voters of " + voters.size();
-            return keepWaiting("with " + count + " the cluster can't bear the loss of one", waited);
+            return keepWaiting("with " + count + " the cluster can't survive the loss of one", waited);
         }
         return complete("this server is a healthy voter of " + voters.size());
     }

@@ -1,7 +1,6 @@
 package consul.launcher.operator.join;
 
 import consul.launcher.operator.aws.AwsFailure;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.Observer;
@@ -20,9 +19,14 @@ public record FindServersTask(Observer observer) implements Task {
 
     @Override
     public Next run(Step step) {
-        DescribeInstancesResult tagged = observer.lookAtInstances();
-        step.remember("addresses", tagged instanceof Instances found ? addresses(found) : List.of());
-        step.remember("problem", tagged instanceof AwsFailure failure ? failure.message() : "");
+        List<String> addresses = List.of();
+        String problem = "";
+        switch (observer.lookAtInstances()) {
+            case Instances found -> addresses = addresses(found);
+            case AwsFailure failure -> problem = failure.message();
+        }
+        step.remember("addresses", addresses);
+        step.remember("problem", problem);
         return new Next.Done();
     }
 

@@ -30,16 +30,21 @@ final class JoinPolicy {
             }
         }
         List<Ec2Instance> unknown = tagged.stream()
-                .filter(instance -> instance.state() == Ec2Instance.State.RUNNING
-                        && instance.address().isPresent())
-                .filter(instance -> !known.contains(instance.id()))
-                .filter(instance -> !known.contains(instance.address().orElseThrow()))
+                .filter(instance -> isWorthJoining(instance, known))
                 .limit(MAX_JOINS)
                 .toList();
         if (unknown.isEmpty()) {
             return new Decision.Nothing<>("gossip knows every running instance with the tag");
         }
         return new Decision.Do<>(unknown);
+    }
+
+    private static boolean isWorthJoining(Ec2Instance instance, Set<String> known) {
+        if (instance.state() != Ec2Instance.State.RUNNING || instance.address().isEmpty()) {
+            return false;
+        }
+        return !known.contains(instance.id())
+                && !known.contains(instance.address().get());
     }
 
     /// Whether a server with raft state may join another one. The leader of another cluster would overwrite its log,

@@ -1,43 +1,55 @@
 package consul.launcher.operator.snapshot;
 
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The identity of a cluster and the instances that its servers ran on, as a line of text in the store.
+/// The id of a cluster and the instances of its servers, as a line of text in the store.
 ///
 /// @param id random; also in the cluster's KV, and so in each of its snapshots
 /// @param at when it was written
+/// @param servers instance ids, and the node name of each server whose instance isn't known
 record ClusterMarker(String id, Instant at, Set<String> servers) {
 
-    /// The text in the store about the cluster whose snapshots are in it.
+    /// The text in the store that names the cluster whose snapshots are in it.
     static final String OWNER = "cluster";
 
-    /// The text in the store about clusters that want to restore a snapshot, a line for each.
+    /// The text in the store that lists the clusters that want to restore a snapshot.
     static final String CLAIMS = "restore";
 
     ClusterMarker {
         servers = Set.copyOf(servers);
     }
 
+    static Optional<ClusterMarker> ownerOf(SnapshotStore store) throws SnapshotException {
+        return read(store.readText(OWNER)).stream().findFirst();
+    }
+
+    static List<ClusterMarker> claimsIn(SnapshotStore store) throws SnapshotException {
+        return read(store.readText(CLAIMS));
+    }
+
     static String text(List<ClusterMarker> markers) {
-        return markers.stream()
-                .map(marker ->
-                        marker.id + " " + marker.at + " " + String.join(" ", new TreeSet<>(marker.servers)) + "\n")
-                .collect(Collectors.joining());
+        return markers.stream().map(ClusterMarker::line).collect(Collectors.joining());
     }
 
     static List<ClusterMarker> read(Optional<String> text) {
-        return text.orElse("")
-                .lines()
-                .map(line -> Arrays.asList(line.strip().split(" +")))
-                .filter(words -> words.size() > 1)
-                .map(words -> new ClusterMarker(
-                        words.getFirst(), Instant.parse(words.get(1)), Set.copyOf(words.subList(2, words.size()))))
-                .toList();
+        List<ClusterMarker> markers = new ArrayList<>();
+        for (String line : text.orElse("").lines().toList()) {
+            List<String> words = List.of(line.strip().split(" +"));
+            if (words.size() >= 2) {
+                Set<String> servers = Set.copyOf(words.subList(2, words.size()));
+                markers.add(new ClusterMarker(words.get(0), Instant.parse(words.get(1)), servers));
+            }
+        }
+        return markers;
+    }
+
+    private String line() {
+        return id + " " + at + " " + String.join(" ", new TreeSet<>(servers)) + "\n";
     }
 }

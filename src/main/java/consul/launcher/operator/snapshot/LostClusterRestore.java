@@ -2,195 +2,232 @@ package consul.launcher.operator.snapshot;
 
 import consul.launcher.config.Log;
 import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.Settings;
 import consul.launcher.config.Sleeper;
-import consul.launcher.config.SnapshotSettings;
-import consul.launcher.operator.aws.DescribeInstancesResult;
-import consul.launcher.operator.snapshot.NewCluster.Observation;
-import consul.launcher.operator.snapshot.RestoreDecision.Blocked;
-import consul.launcher.operator.snapshot.RestoreDecision.Reason;
-import consul.launcher.operator.snapshot.RestoreDecision.Restore;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.cluster.ClusterFacts;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.cluster.OwnAgent;
+import consul.launcher.operator.snapshot.RestorePolicy.Action;
+import consul.launcher.operator.snapshot.RestorePolicy.Restore;
+import consul.launcher.operator.snapshot.RestorePolicy.StartNew;
+import consul.launcher.operator.task.Decision;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Settles what a new cluster does about the snapshots of a lost one: nothing if there is none, else it restores the
-/// newest, or says how to. Whatever ends it on the way, the next leader's launcher begins again, with a cluster that is
-/// still new, or with the restored one.
+/// One attempt to give a new cluster the state of a lost one: gathers the facts, and carries out what the
+/// [RestorePolicy] decides.
 ///
-/// @param directory for the downloaded snapshot
+/// The process may be killed at any point. Consul restores a snapshot as a whole, so the next attempt finds a cluster
+/// that is still blank, or the restored one.
+///
+/// @param clock the system's, since its times are compared with those of other machines
 record LostClusterRestore(
-        SnapshotSettings settings,
+        Settings settings,
+        Observer observer,
         NewCluster cluster,
         SnapshotStore store,
-        Path directory,
         Sleeper sleeper,
         InstantSource clock,
         Log log) {
 
-    /// Between writing the own claim and looking for others', which take less time to write theirs.
+    /// From writing the own claim to the last look for others. Another cluster needs less to write its claim.
     private static final Duration CLAIM_PAUSE = Duration.ofSeconds(3);
 
-    /// @param settled whether the cluster has an id now; otherwise this is tried again
-    /// @param text what is to be said; empty if nothing
-    record Result(boolean settled, String text) {}
+    /// How many kinds of entries the description of a snapshot names.
+    private static final int KINDS_SHOWN = 5;
+
+    /// @param settled whether the cluster has an id now; otherwise another attempt follows
+    /// @param text for the log; may be empty
+    record Result(boolean settled, String text) {
+
+        static Result done(String text) {
+            return new Result(true, text);
+        }
+
+        static Result pending(String text) {
+            return new Result(false, text);
+        }
+    }
+
+    /// @param damaged grows with each snapshot that can't be verified
+    private record Attempt(
+            String blankId, List<StoredSnapshot> snapshots, Set<SnapshotName> damaged, ScratchDirectory scratch) {}
+
+    /// A verified snapshot in a temporary file.
+    private record Download(SnapshotName name, Path file, SnapshotArchive content) {}
 
     Result run() throws IOException, InterruptedException {
         if (cluster.id().isPresent()) {
-            return new Result(true, "");
+            return Result.done("");
         }
+        // First, since this key keeps the servers unready if the store or the disk fails.
         String blankId = cluster.blankId();
-        boolean auto = settings.restore() == RecoveryMode.AUTO;
         List<StoredSnapshot> snapshots = store.list();
-        Set<SnapshotName> damaged = new HashSet<>();
-        Instant claimed = clock.instant();
-        if (auto && !snapshots.isEmpty()) {
+        if (isAutomatic() && !snapshots.isEmpty()) {
             claim(blankId);
         }
-        Path archive = SnapshotSaver.temporaryFile(directory);
-        try {
-            while (true) {
-                RestoreDecision decision = decide(blankId, snapshots, damaged);
-                if (!(decision instanceof Restore(StoredSnapshot snapshot))) {
-                    return refused(decision, blankId);
-                }
-                Optional<SnapshotArchive> content = download(snapshot, archive, damaged);
-                if (content.isEmpty()) {
-                    continue;
-                }
-                if (!auto) {
-                    return new Result(false, advice(snapshot, content.get()));
-                }
-                // Everything is looked at again: it took time to get here, and others may have written their claims.
-                Duration left = Duration.between(clock.instant(), claimed.plus(CLAIM_PAUSE));
-                if (left.isPositive()) {
-                    sleeper.sleep(left);
-                }
-                RestoreDecision again = decide(blankId, snapshots, damaged);
-                return again.equals(decision)
-                        ? restore(snapshot, content.get(), archive, blankId)
-                        : refused(again, blankId);
-            }
+        try (ScratchDirectory scratch = ScratchDirectory.create(settings.environment())) {
+            return decideAndAct(new Attempt(blankId, snapshots, new HashSet<>(), scratch));
         } finally {
             cluster.unlock(blankId);
-            Files.deleteIfExists(archive);
         }
     }
 
     private void claim(String blankId) throws IOException {
-        List<ClusterMarker> claims = new ArrayList<>(ClusterMarker.read(store.readText(ClusterMarker.CLAIMS)));
-        claims.removeIf(claim -> claim.id().equals(blankId));
-        claims.add(new ClusterMarker(blankId, clock.instant(), cluster.observe().memberInstances()));
-        store.writeText(ClusterMarker.CLAIMS, ClusterMarker.text(claims));
+        new StoreMarkers(store, observer.agents(), clock).writeClaim(blankId);
     }
 
-    private RestoreDecision decide(String blankId, List<StoredSnapshot> snapshots, Set<SnapshotName> damaged)
-            throws IOException {
-        boolean locked = settings.restore() == RecoveryMode.AUTO && cluster.lock(blankId);
-        Observation observed = cluster.observe();
-        Optional<ClusterMarker> owner =
-                ClusterMarker.read(store.readText(ClusterMarker.OWNER)).stream().findFirst();
-        List<ClusterMarker> claims = ClusterMarker.read(store.readText(ClusterMarker.CLAIMS));
-        Set<String> named = new TreeSet<>();
-        owner.ifPresent(it -> named.addAll(it.servers()));
-        claims.forEach(claim -> named.addAll(claim.servers()));
-        DescribeInstancesResult others = cluster.instances(named);
+    private Result decideAndAct(Attempt attempt) throws IOException, InterruptedException {
+        Instant claimsComplete = clock.instant().plus(CLAIM_PAUSE);
+        Path file = attempt.scratch().newFile();
+        Decision<Action> decision;
+        Optional<Download> download;
+        do {
+            decision = RestorePolicy.decide(gatherFacts(attempt));
+            if (!(decision instanceof Decision.Do(Restore(StoredSnapshot snapshot)))) {
+                return endWithoutRestore(decision, attempt.blankId());
+            }
+            download = download(snapshot, file, attempt);
+        } while (download.isEmpty());
+        if (!isAutomatic()) {
+            return Result.pending(advice(download.get()));
+        }
+
+        // Decide again: the download took time, and another cluster may have written its claim.
+        sleepUntil(claimsComplete);
+        Decision<Action> confirmation = RestorePolicy.decide(gatherFacts(attempt));
+        if (!confirmation.equals(decision)) {
+            return endWithoutRestore(confirmation, attempt.blankId());
+        }
+        return restore(download.get(), attempt.blankId());
+    }
+
+    private RestoreFacts gatherFacts(Attempt attempt) throws IOException {
+        boolean locked = false;
+        if (isAutomatic()) {
+            locked = cluster.lock(attempt.blankId());
+        }
+        RestoreFacts.Store stored = new RestoreFacts.Store(
+                attempt.snapshots(), attempt.damaged(), ClusterMarker.ownerOf(store), ClusterMarker.claimsIn(store));
+        ClusterFacts observed = look(stored.namedServers());
         Optional<String> id = cluster.id();
         // Last, since it is what a restore would overwrite.
-        List<String> ownData = cluster.ownData();
-        return RestoreGuard.decide(new RestoreFacts(
-                clock.instant(),
-                settings,
-                id,
-                blankId,
-                locked,
-                observed,
-                others,
-                ownData,
-                snapshots,
-                damaged,
-                owner,
-                claims));
+        List<String> ownData = cluster.ownData(attempt.scratch());
+        RestoreFacts.Content content = new RestoreFacts.Content(id, attempt.blankId(), locked, ownData);
+        return new RestoreFacts(clock.instant(), settings.snapshot(), hasTag(), observed, content, stored);
     }
 
-    /// The verified content; empty if the snapshot is damaged, which is said.
-    private Optional<SnapshotArchive> download(StoredSnapshot snapshot, Path to, Set<SnapshotName> damaged)
-            throws IOException {
+    private ClusterFacts look(Set<String> namedServers) throws SnapshotException {
+        OwnAgent own = observer.lookAtOwnAgent();
+        var _ = SnapshotSaver.value(own.self(), "who it is");
+        var _ = SnapshotSaver.value(own.members(), "for its members");
+        if (hasTag()) {
+            return observer.look(own, namedServers, Observer.Limits.USUAL);
+        }
+        // Nothing is restored without a tag, and such a cluster may have no access to EC2.
+        AwsFailure notAsked = AwsFailure.incomplete("no tag is configured");
+        return observer.lookAtAgents(own, new Ec2Round(clock.instant(), notAsked, notAsked), Observer.Limits.USUAL);
+    }
+
+    /// Empty if the snapshot is damaged, which is logged and noted in the attempt.
+    private Optional<Download> download(StoredSnapshot snapshot, Path file, Attempt attempt) throws IOException {
         try {
-            return Optional.of(store.get(snapshot, to));
+            SnapshotArchive content = store.get(snapshot, file);
+            return Optional.of(new Download(snapshot.name(), file, content));
         } catch (SnapshotException e) {
             if (!e.isDamaged()) {
                 throw e;
             }
             log.warn("snapshot " + snapshot.name() + " is left out: " + e.getMessage());
-            damaged.add(snapshot.name());
+            attempt.damaged().add(snapshot.name());
             return Optional.empty();
         }
     }
 
-    private Result refused(RestoreDecision decision, String blankId) throws IOException {
+    private Result restore(Download download, String blankId) throws IOException {
+        String announcement = "restoring " + describe(download);
+        log.warn(announcement);
+        cluster.audit(announcement);
+        cluster.restore(download.file());
+        // A snapshot brings its cluster's id, unless another tool took it.
+        Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);
+        cluster.settle(owner.map(ClusterMarker::id).orElse(blankId));
+        cluster.audit("restored " + download.name());
+        return Result.done("restored " + download.name());
+    }
+
+    private Result endWithoutRestore(Decision<Action> decision, String blankId) throws IOException {
         return switch (decision) {
-            case RestoreDecision.Settled _ -> new Result(true, "");
-            case RestoreDecision.NewCluster _ -> {
-                cluster.settle(blankId);
-                log.info("there is no snapshot in " + place() + ", so this is a new cluster");
-                yield new Result(true, "");
-            }
-            case Blocked blocked -> {
-                // Nothing will make it empty again, and it is in use.
-                boolean inUse = blocked.reason() == Reason.OWN_DATA;
-                if (inUse) {
-                    cluster.settle(blankId);
-                }
-                yield new Result(inUse, blocked.line());
-            }
-            case Restore _ -> new Result(false, "the newest snapshot has changed, which is looked at again");
+            case Decision.Nothing<Action> _ -> Result.done("");
+            case Decision.Wait<Action> wait -> Result.pending(wait.why());
+            case Decision.Blocked<Action> blocked -> endBlocked(blocked, blankId);
+            case Decision.Do(StartNew _) -> startNew(blankId);
+            case Decision.Do(Restore _) ->
+                Result.pending("the newest snapshot has changed: the restore is tried again");
         };
     }
 
-    private String advice(StoredSnapshot snapshot, SnapshotArchive content) {
+    private Result endBlocked(Decision.Blocked<Action> blocked, String blankId) throws IOException {
+        String line = blocked.line("restore");
+        if (blocked.isBlockedBy(RestoreObstacle.OWN_DATA)) {
+            // The cluster is in use, and will never be blank again.
+            cluster.settle(blankId);
+            return Result.done(line);
+        }
+        return Result.pending(line);
+    }
+
+    private Result startNew(String blankId) throws IOException {
+        cluster.settle(blankId);
+        log.info("there is no snapshot in " + place() + ", so this is a new cluster");
+        return Result.done("");
+    }
+
+    private String advice(Download download) {
         return "this cluster is new, and " + place() + " has the snapshots of a lost one. The newest is "
-                + describe(snapshot, content) + ". By hand: consul-launcher snapshot restore " + snapshot.name();
+                + describe(download) + ". By hand: consul-launcher snapshot restore " + download.name();
     }
 
-    private Result restore(StoredSnapshot snapshot, SnapshotArchive content, Path archive, String blankId)
-            throws IOException {
-        String what = describe(snapshot, content);
-        log.warn("restoring " + what);
-        cluster.audit("restoring " + what);
-        cluster.restore(archive);
-        // Only a snapshot that was taken by other means than the launcher's has no id.
-        cluster.settle(ClusterMarker.read(store.readText(ClusterMarker.OWNER)).stream()
-                .map(ClusterMarker::id)
-                .findFirst()
-                .orElse(blankId));
-        cluster.audit("restored " + snapshot.name());
-        return new Result(true, "restored " + snapshot.name());
-    }
-
-    /// Its name, its age, which is what is lost, and what is in it.
-    private String describe(StoredSnapshot snapshot, SnapshotArchive content) {
+    /// The snapshot's name, its age and its most frequent kinds of entries.
+    private String describe(Download download) {
+        Duration age = Duration.between(download.name().time(), clock.instant());
+        SnapshotArchive content = download.content();
         String entries = content.entries().entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(5)
+                .limit(KINDS_SHOWN)
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
-        return snapshot.name() + ", taken "
-                + Duration.between(snapshot.name().time(), clock.instant()).toSeconds()
+        return download.name() + ", taken " + age.toSeconds()
                 + " s ago (what was written since then is lost), up to index " + content.index() + ": " + entries;
     }
 
+    private void sleepUntil(Instant end) throws InterruptedException {
+        Duration left = Duration.between(clock.instant(), end);
+        if (left.isPositive()) {
+            sleeper.sleep(left);
+        }
+    }
+
+    private boolean isAutomatic() {
+        return settings.snapshot().restore() == RecoveryMode.AUTO;
+    }
+
+    private boolean hasTag() {
+        return settings.agent().tag().isPresent();
+    }
+
     private String place() {
-        return settings.location().map(Object::toString).orElse("");
+        return settings.snapshot().location().orElseThrow().toString();
     }
 }

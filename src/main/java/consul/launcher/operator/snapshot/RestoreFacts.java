@@ -1,53 +1,120 @@
 package consul.launcher.operator.snapshot;
 
+import consul.launcher.config.InstanceId;
+import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.SnapshotSettings;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
 import consul.launcher.operator.aws.DescribeInstancesResult;
-import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.snapshot.NewCluster.Observation;
-import java.time.Duration;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.cluster.ClusterFacts;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Everything that is known of a new cluster and of the store before a snapshot may be restored. Only observations, no
-/// conclusions.
+/// What is known of a new cluster and of the store before a restore.
 ///
-/// @param clusterId the id in the cluster's KV; a cluster gets it with its first snapshot
-/// @param blankId tells this cluster from others as long as it has no id
-/// @param locked whether this launcher holds the cluster's lock
-/// @param others the instances that `owner` and `claims` name
-/// @param ownData what is in the cluster and isn't in every new one, for people
-/// @param snapshots all in the store, the newest first
-/// @param damaged those of them that were read and can't be verified
-/// @param owner the cluster whose snapshots these are
-/// @param claims the clusters that want to restore one of them
+/// @param at by the system's clock, like the times in the store
+/// @param hasTag whether a tag for the servers' instances is configured
+/// @param cluster the own agent has answered, and EC2 was also asked for the instances that the store names
 record RestoreFacts(
-        Instant at,
-        SnapshotSettings settings,
-        Optional<String> clusterId,
-        String blankId,
-        boolean locked,
-        Observation cluster,
-        DescribeInstancesResult others,
-        List<String> ownData,
-        List<StoredSnapshot> snapshots,
-        Set<SnapshotName> damaged,
-        Optional<ClusterMarker> owner,
-        List<ClusterMarker> claims) {
+        Instant at, SnapshotSettings settings, boolean hasTag, ClusterFacts cluster, Content content, Store store) {
 
-    /// A cluster that wants to restore a snapshot renews its claim with each attempt, every minute.
-    private static final Duration CLAIM_LIFE = Duration.ofHours(1);
+    /// What the new cluster's replicated state holds.
+    ///
+    /// @param id empty until it is settled whether the cluster gets the state of a lost one
+    /// @param blankId tells this cluster from others until then
+    /// @param locked whether this operator holds the lock for the restore
+    /// @param ownData what a restore would overwrite, for people
+    record Content(Optional<String> id, String blankId, boolean locked, List<String> ownData) {}
 
-    /// Whether none of a cluster's servers can still run it: each was terminated, or is a server of this new cluster.
-    boolean isGone(ClusterMarker other) {
-        return !other.servers().isEmpty()
-                && other.servers().stream()
-                        .allMatch(id ->
-                                cluster.hasAnswerFrom(id) || others.state(id).equals(Optional.of(State.TERMINATED)));
+    /// What the store holds.
+    ///
+    /// @param snapshots the newest first
+    /// @param damaged those that were read and can't be verified
+    /// @param owner the cluster whose snapshots these are
+    /// @param claims the clusters that want to restore one of them
+    record Store(
+            List<StoredSnapshot> snapshots,
+            Set<SnapshotName> damaged,
+            Optional<ClusterMarker> owner,
+            List<ClusterMarker> claims) {
+
+        SnapshotName newest() {
+            return snapshots.getFirst().name();
+        }
+
+        /// The servers of the owner and of all claims.
+        Set<String> namedServers() {
+            Set<String> named = new HashSet<>();
+            owner.ifPresent(marker -> named.addAll(marker.servers()));
+            claims.forEach(marker -> named.addAll(marker.servers()));
+            return named;
+        }
     }
 
-    boolean isLive(ClusterMarker claim) {
-        return claim.at().isAfter(at.minus(CLAIM_LIFE)) && !isGone(claim);
+    boolean isAutomatic() {
+        return settings.restore() == RecoveryMode.AUTO;
+    }
+
+    AgentReport self() {
+        return cluster.own().self().toOptional().orElseThrow();
+    }
+
+    /// The answers of all agents, the own one included.
+    List<AgentReport> reports() {
+        List<AgentReport> reports = new ArrayList<>(cluster.answers());
+        reports.add(self());
+        return reports;
+    }
+
+    /// The answers of the servers that hold raft state.
+    List<AgentReport> holders() {
+        return reports().stream().filter(report -> !report.raft().isBlank()).toList();
+    }
+
+    /// The raft ids of the new cluster's servers.
+    Set<String> configuration() {
+        return self().raft().configuration().stream().map(RaftServer::id).collect(Collectors.toSet());
+    }
+
+    /// The instances on which an agent has answered. Node names are left out, since other clusters may use the same.
+    Set<String> answeringInstances() {
+        return reports().stream()
+                .map(AgentReport::name)
+                .filter(InstanceId::isOne)
+                .collect(Collectors.toSet());
+    }
+
+    /// Empty if EC2 didn't answer.
+    Set<String> terminatedInstances() {
+        if (!(cluster.ec2().byId() instanceof DescribeInstancesResult.Instances found)) {
+            return Set.of();
+        }
+        return found.all().stream()
+                .filter(instance -> instance.state() == Ec2Instance.State.TERMINATED)
+                .map(Ec2Instance::id)
+                .collect(Collectors.toSet());
+    }
+
+    /// The node names of living servers in gossip, and the ids in the raft configuration, that have no answer.
+    List<String> silentServers() {
+        Set<String> names = new HashSet<>();
+        for (Member server : cluster.own().servers()) {
+            if (server.isLiveServer()) {
+                names.add(server.name());
+            }
+        }
+        reports().forEach(report -> names.remove(report.node().name()));
+
+        Set<String> raftIds = new HashSet<>(configuration());
+        holders().forEach(report -> raftIds.remove(report.raftId()));
+        return Stream.concat(names.stream(), raftIds.stream()).toList();
     }
 }

@@ -17,11 +17,18 @@ public record SnapshotReport(Optional<Instant> next, String trouble) {
 
     private static final String SOON = "soon";
 
+    static SnapshotReport failed(String trouble) {
+        return new SnapshotReport(Optional.empty(), trouble);
+    }
+
     public static SnapshotReport read(RecoveryFiles files) throws IOException {
         String[] lines = files.read(FILE).orElse(SOON).split("\n", 2);
+        String trouble = lines.length < 2 ? "" : lines[1];
+        if (lines[0].equals(SOON)) {
+            return failed(trouble);
+        }
         try {
-            Optional<Instant> next = lines[0].equals(SOON) ? Optional.empty() : Optional.of(Instant.parse(lines[0]));
-            return new SnapshotReport(next, lines.length < 2 ? "" : lines[1]);
+            return new SnapshotReport(Optional.of(Instant.parse(lines[0])), trouble);
         } catch (DateTimeException e) {
             throw new IOException(files.path(FILE) + " is damaged", e);
         }

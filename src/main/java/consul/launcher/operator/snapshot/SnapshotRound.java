@@ -2,131 +2,136 @@ package consul.launcher.operator.snapshot;
 
 import consul.launcher.config.Log;
 import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.SnapshotSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.StateClient;
-import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.snapshot.SnapshotPolicy.Save;
+import consul.launcher.operator.task.Decision;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 
-/// One round of the schedule, on the leader: settles whether a new cluster gets the state of a lost one, takes a
-/// snapshot if one is due, deletes expired ones, and renews the service that shows the age of the newest.
+/// One round of the schedule, on the leader. It settles whether a new cluster gets the state of a lost one, carries
+/// out what the [SnapshotPolicy] decides, and renews the service that shows the newest snapshot's age.
 ///
-/// @param directory for snapshots on their way
+/// @param clock the system's, since its times are compared with those of other machines
 public record SnapshotRound(
-        SnapshotSettings settings,
+        Settings settings,
         ConsulClient agent,
+        Observer observer,
         SnapshotStore store,
-        Surroundings surroundings,
-        Path directory,
+        RecoveryFiles files,
         InstantSource clock,
         Log log) {
 
-    /// The service that shows how old the newest snapshot is.
-    public static final String SERVICE = StateClient.SNAPSHOT_SERVICE;
+    /// A round is delayed by up to this part of the interval, so that clusters don't all save at once.
+    private static final double MAX_JITTER = 0.1;
 
-    /// EC2, and the audit log in the data directory.
-    public interface Surroundings {
-
-        /// The own instance's; empty text if it isn't known.
-        String instanceId();
-
-        /// The instances with the cluster's tag; empty where none is configured.
-        Optional<DescribeInstancesResult> tagged();
-
-        DescribeInstancesResult instances(Collection<String> ids);
-
-        void audit(String text) throws IOException;
-    }
-
-    public SnapshotReport run() throws IOException, InterruptedException {
-        NewCluster cluster = new ConsulNewCluster(agent, surroundings, directory);
-        AgentSelf self = SnapshotSaver.value(agent.self(), "who it is");
-        if (cluster.id().isEmpty()) {
-            if (settings.restore() == RecoveryMode.OFF || !self.meta().containsKey(AgentSelf.EMPTY_SINCE)) {
-                cluster.settle(cluster.blankId());
-            } else {
-                LostClusterRestore.Result result =
-                        new LostClusterRestore(settings, cluster, store, directory, Thread::sleep, clock, log).run();
-                if (!result.settled()) {
-                    boolean again = settings.restore() == RecoveryMode.AUTO;
-                    return new SnapshotReport(
-                            again
-                                    ? Optional.empty()
-                                    : Optional.of(clock.instant().plus(settings.interval())),
-                            result.text());
-                }
-                if (!result.text().isEmpty()) {
-                    log.warn(result.text());
-                }
-            }
-        }
-        StoredSnapshot newest = newest(self.datacenter());
-        // So that clusters don't all save at once.
-        Duration offset =
-                Duration.ofMillis((long) (Math.random() * settings.interval().toMillis() / 10));
-        Instant taken = newest.name().time();
-        Instant overdue = taken.plus(settings.interval().multipliedBy(2)).plus(offset);
-        ApiAnswer<String> shown = new StateClient(agent)
-                .register(SERVICE, Duration.between(clock.instant(), overdue), "newest snapshot: " + newest.name());
-        return new SnapshotReport(
-                Optional.of(taken.plus(settings.interval()).plus(offset)),
-                shown instanceof ApiAnswer.Ok
-                        ? ""
-                        : "the age of the newest snapshot can't be shown as service " + SERVICE + ": "
-                                + shown.describe());
-    }
-
-    /// The newest snapshot, which is a new one if one was due.
-    private StoredSnapshot newest(String datacenter) throws IOException {
-        List<StoredSnapshot> all = new ArrayList<>(store.list());
-        Optional<StoredSnapshot> newest = all.stream()
-                .filter(snapshot -> snapshot.name().datacenter().equals(datacenter))
-                .findFirst();
-        Instant due = clock.instant().minus(settings.interval());
-        if (newest.isPresent() && newest.get().name().time().isAfter(due)) {
-            return newest.get();
-        }
-        own(agent, store, clock);
-        SnapshotSaver saver = new SnapshotSaver(agent, store, settings.retain(), directory, clock, (_, _) -> {});
-        StoredSnapshot saved = saver.save();
-        log.info("saved snapshot " + saved.name());
-        all.addFirst(saved);
-        saver.expire(all, datacenter);
-        return saved;
-    }
-
-    /// Makes sure that the store has no snapshots of another cluster, and keeps there which servers this one has.
+    /// Prepares the store for a snapshot on demand: records there that it is this cluster's.
+    ///
+    /// @throws SnapshotException if it is another cluster's
     public static void own(ConsulClient agent, SnapshotStore store, InstantSource clock) throws SnapshotException {
-        StateClient state = new StateClient(agent);
-        Optional<ClusterMarker> owner =
-                ClusterMarker.read(store.readText(ClusterMarker.OWNER)).stream().findFirst();
-        Optional<String> known = SnapshotSaver.value(state.key(StateClient.CLUSTER_ID, false), "for the cluster's id");
-        if (owner.filter(it -> !it.id().equals(known.orElse(""))).isPresent()) {
-            throw new SnapshotException("no snapshot is taken, since the store has those of another cluster, with the"
-                    + " servers " + String.join(", ", owner.get().servers())
-                    + ": give each cluster a CONSUL_SNAPSHOT_URL of its own, or go back to the state of that one with"
-                    + " consul-launcher snapshot restore latest");
+        ClusterIds ids = new ClusterIds(new StateClient(agent));
+        Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);
+        Decision<Save> decision = SnapshotPolicy.onDemand(ids.read(StateClient.CLUSTER_ID), owner);
+        if (decision instanceof Decision.Blocked<Save> blocked) {
+            throw refusal(blocked);
         }
-        String id = known.orElseGet(() -> UUID.randomUUID().toString());
-        if (known.isEmpty()) {
-            var _ = SnapshotSaver.value(state.create(StateClient.CLUSTER_ID, id), "to keep the cluster's id");
+        String id = ids.readOrCreate(StateClient.CLUSTER_ID);
+        new StoreMarkers(store, new ConsulAgents(agent, agent::at), clock).writeOwner(id, owner);
+    }
+
+    SnapshotReport run() throws IOException, InterruptedException {
+        AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
+        NewCluster cluster = new ConsulNewCluster(agent, files, observer.instanceId(), observer.clock());
+        LostClusterRestore.Result restore = settle(cluster, self);
+        if (!restore.settled()) {
+            return reportPending(restore.text());
         }
-        Set<String> servers = ConsulNewCluster.servers(agent);
-        if (owner.filter(it -> it.servers().equals(servers)).isEmpty()) {
-            store.writeText(
-                    ClusterMarker.OWNER, ClusterMarker.text(List.of(new ClusterMarker(id, clock.instant(), servers))));
+        if (!restore.text().isEmpty()) {
+            log.warn(restore.text());
         }
+
+        SnapshotPolicy.Facts facts = new SnapshotPolicy.Facts(
+                clock.instant(), self.node().datacenter(), store.list(), cluster.id(), ClusterMarker.ownerOf(store));
+        SnapshotName newest = switch (SnapshotPolicy.scheduled(facts, interval())) {
+            case Decision.Do<Save> _ -> save(facts);
+            case Decision.Blocked<Save> blocked -> throw refusal(blocked);
+            case Decision.Wait<Save> _, Decision.Nothing<Save> _ ->
+                facts.newest().orElseThrow();
+        };
+        return publish(newest);
+    }
+
+    /// Gives a cluster without an id its own, or the id and state of a lost cluster.
+    private LostClusterRestore.Result settle(NewCluster cluster, AgentReport self)
+            throws IOException, InterruptedException {
+        boolean beganEmpty = self.node().meta().containsKey(AgentSelf.EMPTY_SINCE);
+        if (beganEmpty && settings.snapshot().restore() != RecoveryMode.OFF) {
+            return new LostClusterRestore(settings, observer, cluster, store, Thread::sleep, clock, log).run();
+        }
+        if (cluster.id().isEmpty()) {
+            cluster.settle(cluster.blankId());
+        }
+        return LostClusterRestore.Result.done("");
+    }
+
+    /// An automatic restore is tried again soon. Advice is repeated after an interval.
+    private SnapshotReport reportPending(String text) {
+        if (settings.snapshot().restore() == RecoveryMode.AUTO) {
+            return SnapshotReport.failed(text);
+        }
+        return new SnapshotReport(Optional.of(clock.instant().plus(interval())), text);
+    }
+
+    /// Takes a snapshot, and deletes the expired ones.
+    private SnapshotName save(SnapshotPolicy.Facts facts) throws SnapshotException {
+        String id = new ClusterIds(new StateClient(agent)).readOrCreate(StateClient.CLUSTER_ID);
+        new StoreMarkers(store, observer.agents(), clock).writeOwner(id, facts.owner());
+        try (ScratchDirectory scratch = ScratchDirectory.create(settings.environment())) {
+            int retain = settings.snapshot().retain();
+            SnapshotSaver saver = new SnapshotSaver(agent, store, retain, scratch.path(), clock, (_, _) -> {});
+            StoredSnapshot saved = saver.save();
+            log.info("saved snapshot " + saved.name());
+
+            List<StoredSnapshot> all = new ArrayList<>(facts.snapshots());
+            all.addFirst(saved);
+            saver.expire(all, facts.datacenter());
+            return saved.name();
+        }
+    }
+
+    /// Renews the service, whose check turns critical once the next snapshot is a whole interval late.
+    private SnapshotReport publish(SnapshotName newest) {
+        long jitterMillis = (long) (Math.random() * MAX_JITTER * interval().toMillis());
+        Instant next = newest.time().plus(interval()).plusMillis(jitterMillis);
+        Duration life = Duration.between(clock.instant(), next.plus(interval()));
+        String service = StateClient.SNAPSHOT_SERVICE;
+        ApiAnswer<String> answer = new StateClient(agent).register(service, life, "newest snapshot: " + newest);
+        if (answer instanceof ApiAnswer.Ok) {
+            return new SnapshotReport(Optional.of(next), "");
+        }
+        return new SnapshotReport(
+                Optional.of(next),
+                "the age of the newest snapshot can't be shown as service " + service + ": " + answer.describe());
+    }
+
+    private Duration interval() {
+        return settings.snapshot().interval();
+    }
+
+    private static SnapshotException refusal(Decision.Blocked<Save> blocked) {
+        String why = blocked.reason().what().replace("{}", String.join(", ", blocked.subjects()));
+        return new SnapshotException("no snapshot is taken, since " + why + ": " + blocked.nextStep());
     }
 }

@@ -5,26 +5,40 @@ import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.datadir.RecoveryFiles;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.Next;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// The leader's work on snapshots: restores a lost cluster, and takes a snapshot when one is due.
-public record SnapshotTask(Settings settings, ConsulClient agent, Observer observer, RecoveryFiles files, Log log)
-        implements Task, SnapshotRound.Surroundings {
+/// The leader's duty for snapshots. Each step is one [SnapshotRound], whose outcome is logged and saved.
+public final class SnapshotTask implements Task {
+
+    private final Settings settings;
+    private final ConsulClient agent;
+    private final Observer observer;
+    private final RecoveryFiles files;
+    private final Log log;
+    private final InstantSource clock = InstantSource.system();
+
+    /// Opened once, since a store in S3 holds connections and credentials.
+    private @Nullable SnapshotStore store;
+
+    public SnapshotTask(Settings settings, ConsulClient agent, Observer observer, RecoveryFiles files, Log log) {
+        this.settings = settings;
+        this.agent = agent;
+        this.observer = observer;
+        this.files = files;
+        this.log = log;
+    }
 
     @Override
     public Next run(Step step) {
-        SnapshotReport report = runOnce();
+        SnapshotReport report = runRound();
+        save(report);
         if (report.trouble().isEmpty()) {
             step.forgetLogged();
         } else {
@@ -33,52 +47,38 @@ public record SnapshotTask(Settings settings, ConsulClient agent, Observer obser
         if (report.next().isEmpty()) {
             return new Next.Retry();
         }
-        return new Next.After(Duration.between(Instant.now(), report.next().get()));
+        return new Next.After(Duration.between(clock.instant(), report.next().get()));
     }
 
-    public SnapshotReport runOnce() {
-        SnapshotReport report;
+    /// Runs one round without a launcher, and returns whether its outcome could be saved.
+    public boolean runOnce() {
+        return save(runRound());
+    }
+
+    private SnapshotReport runRound() {
         try {
-            Path directory = Path.of(settings.environment().get("TMPDIR").orElse("/tmp"));
-            report = new SnapshotRound(
-                            settings.snapshot(),
-                            agent,
-                            SnapshotStore.open(settings),
-                            this,
-                            directory,
-                            InstantSource.system(),
-                            log)
-                    .run();
-        } catch (IOException | InterruptedException e) {
-            report = new SnapshotReport(Optional.empty(), String.valueOf(e.getMessage()));
+            ScratchDirectory.deleteAbandoned(settings.environment());
+            if (store == null) {
+                store = SnapshotStore.open(settings);
+            }
+            return new SnapshotRound(settings, agent, observer, store, files, clock, log).run();
+        } catch (IOException e) {
+            return SnapshotReport.failed(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return SnapshotReport.failed("the restore was interrupted");
         } catch (RuntimeException | Error e) {
-            report = new SnapshotReport(Optional.empty(), ResourceLimits.explain(e, "a bug in taking a snapshot"));
+            return SnapshotReport.failed(ResourceLimits.explain(e, "a bug in taking a snapshot"));
         }
+    }
+
+    private boolean save(SnapshotReport report) {
         try {
             report.write(files);
+            return true;
         } catch (IOException e) {
             log.error("the outcome of a snapshot can't be saved: " + e.getMessage());
+            return false;
         }
-        return report;
-    }
-
-    @Override
-    public String instanceId() {
-        return observer.instanceId();
-    }
-
-    @Override
-    public Optional<DescribeInstancesResult> tagged() {
-        return settings.agent().tag().map(_ -> observer.lookAtInstances());
-    }
-
-    @Override
-    public DescribeInstancesResult instances(Collection<String> ids) {
-        return observer.ec2().byIds(ids, Observer.Limits.USUAL.ec2());
-    }
-
-    @Override
-    public void audit(String text) throws IOException {
-        files.appendAudit(Instant.now() + " " + instanceId() + " " + text + "\n");
     }
 }

@@ -4,13 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.config.Environment;
 import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.SnapshotSettings;
-import consul.launcher.config.SnapshotSettings.Location;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.snapshot.LostClusterRestore.Result;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.SnapshotFile;
@@ -25,6 +34,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -52,7 +63,8 @@ final class LostClusterRestoreTest {
     void keepTwoSnapshotsOfALostCluster() throws IOException {
         store = new FileSnapshotStore(Files.createDirectory(directory.resolve("store")));
         store.writeText(
-                ClusterMarker.OWNER, ClusterMarker.text(List.of(new ClusterMarker("lost", LOST, Set.of("i-old")))));
+                ClusterMarker.OWNER,
+                ClusterMarker.text(List.of(new ClusterMarker("lost", LOST, Set.of("i-dead0000")))));
         put(LOST.minusSeconds(3600), 100);
         put(LOST, 200);
     }
@@ -69,7 +81,7 @@ final class LostClusterRestoreTest {
     }
 
     /// A cluster of one server, whose state outlives the launchers. A restored snapshot brings the id of the lost one.
-    private final class Cluster implements NewCluster {
+    private final class Cluster implements NewCluster, Agents, Ec2InstanceLookup {
         private final String instance;
         private Optional<String> id = Optional.empty();
         private Optional<String> blankId = Optional.empty();
@@ -135,28 +147,60 @@ final class LostClusterRestoreTest {
         }
 
         @Override
-        public Observation observe() {
+        public ApiAnswer<AgentReport> self() {
             step();
-            return new Observation(
-                    instance,
-                    "dc1",
-                    Set.of("raft-1"),
-                    List.of(new Server(instance, instance, "raft-1", Optional.of(now.minusSeconds(60)))),
-                    Set.of(instance),
-                    Optional.of(new Instances(List.of(new Ec2Instance(instance, State.RUNNING, Optional.empty())))));
+            RaftServer server = new RaftServer("raft-1", "10.0.0.1:8300", true);
+            RaftStats raft = new RaftStats("Leader", 2, 10, 10, 10, Optional.empty(), List.of(server));
+            Map<String, String> meta =
+                    Map.of(AgentSelf.EMPTY_SINCE, now.minusSeconds(60).toString());
+            AgentReport.Node node = new AgentReport.Node("server", "dc1", 8301, meta);
+            return new ApiAnswer.Ok<>(
+                    new AgentReport(instance, server.id(), server.address(), raft, server.address(), node));
         }
 
         @Override
-        public DescribeInstancesResult instances(Collection<String> ids) {
+        public ApiAnswer<List<Member>> members() {
+            step();
+            Map<String, String> tags = Map.of("role", "consul", "id", "raft-1");
+            return new ApiAnswer.Ok<>(List.of(new Member("server", "10.0.0.1", 8301, Member.Status.ALIVE, tags)));
+        }
+
+        @Override
+        public ApiAnswer<String> leader() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ApiAnswer<?> takeSnapshot() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<String> registeredInstance(Member server) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
+            return Map.of();
+        }
+
+        @Override
+        public DescribeInstancesResult tagged(Duration within) {
+            return byIds(List.of(instance), within);
+        }
+
+        @Override
+        public DescribeInstancesResult byIds(Collection<String> ids, Duration within) {
             step();
             return new Instances(ids.stream()
                     .map(each -> new Ec2Instance(
-                            each, each.equals("i-old") ? State.TERMINATED : State.RUNNING, Optional.empty()))
+                            each, each.equals("i-dead0000") ? State.TERMINATED : State.RUNNING, Optional.empty()))
                     .toList());
         }
 
         @Override
-        public List<String> ownData() {
+        public List<String> ownData(ScratchDirectory scratch) {
             step();
             return List.copyOf(data);
         }
@@ -182,31 +226,38 @@ final class LostClusterRestoreTest {
     }
 
     private Result run(Cluster cluster, RecoveryMode mode) throws IOException, InterruptedException {
-        var settings =
-                new SnapshotSettings(Optional.of(new Location.Directory(directory)), Duration.ofHours(1), 30, mode);
+        Map<String, String> variables = Map.of(
+                "CONSUL_SNAPSHOT_URL",
+                "file://" + directory,
+                "CONSUL_SNAPSHOT_INTERVAL",
+                "1h",
+                "CONSUL_SNAPSHOT_RESTORE",
+                mode.name().toLowerCase(Locale.ROOT),
+                "TAG_KEY",
+                "consul",
+                "TAG_VALUE",
+                "server",
+                "TMPDIR",
+                directory.toString());
+        Settings settings = Settings.read(new Environment(variables));
         InstantSource clock = () -> now;
-        return new LostClusterRestore(
-                        settings,
-                        cluster,
-                        store,
-                        directory,
-                        time -> {
-                            now = now.plus(time);
-                            try {
-                                meanwhile.call();
-                            } catch (Exception e) {
-                                throw new AssertionError(e);
-                            }
-                        },
-                        clock,
-                        log.log())
-                .run();
+        Observer observer = new Observer(cluster.instance, cluster, cluster, clock);
+        return new LostClusterRestore(settings, observer, cluster, store, this::sleep, clock, log.log()).run();
+    }
+
+    private void sleep(Duration time) {
+        now = now.plus(time);
+        try {
+            meanwhile.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test
     void restoresOnceWhereverALauncherIsKilled() throws Exception {
         for (int steps = 0; ; steps++) {
-            Cluster cluster = new Cluster("i-1");
+            Cluster cluster = new Cluster("i-00000001");
             cluster.steps = steps;
             boolean killed = false;
             try {
@@ -214,6 +265,8 @@ final class LostClusterRestoreTest {
             } catch (Killed e) {
                 killed = true;
             }
+            boolean isBlank = cluster.id.isEmpty() && cluster.data.isEmpty();
+            assertEquals(cluster.restored == 0, isBlank, "killed after " + steps + " steps");
             cluster.nextLauncher();
 
             assertTrue(run(cluster, RecoveryMode.AUTO).settled(), "killed after " + steps + " steps");
@@ -230,16 +283,16 @@ final class LostClusterRestoreTest {
     /// Launchers of two clusters may have the same directory for temporary files.
     @Test
     void readsEachSnapshotIntoAFileOfItsOwn() throws Exception {
-        run(new Cluster("i-1"), RecoveryMode.AUTO);
+        run(new Cluster("i-00000001"), RecoveryMode.AUTO);
         store.writeText(ClusterMarker.CLAIMS, "");
-        run(new Cluster("i-2"), RecoveryMode.AUTO);
+        run(new Cluster("i-00000002"), RecoveryMode.AUTO);
 
         assertEquals(2, Set.copyOf(archives).size(), archives::toString);
     }
 
     @Test
     void saysWhatItRestoresHowOldThatIsAndWhatIsInIt() throws Exception {
-        run(new Cluster("i-1"), RecoveryMode.AUTO);
+        run(new Cluster("i-00000001"), RecoveryMode.AUTO);
 
         String said = audit.getFirst();
         assertTrue(
@@ -251,7 +304,7 @@ final class LostClusterRestoreTest {
 
     @Test
     void givesOnlyAdviceByDefault() throws Exception {
-        Cluster cluster = new Cluster("i-1");
+        Cluster cluster = new Cluster("i-00000001");
 
         Result result = run(cluster, RecoveryMode.ADVISE);
 
@@ -270,7 +323,7 @@ final class LostClusterRestoreTest {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
 
-        Result result = run(new Cluster("i-1"), RecoveryMode.AUTO);
+        Result result = run(new Cluster("i-00000001"), RecoveryMode.AUTO);
 
         assertTrue(result.text().startsWith("restored 20261217T113000Z_dc1_200_"), result.text());
         log.assertHas("snapshot " + torn.name() + " is left out");
@@ -278,8 +331,8 @@ final class LostClusterRestoreTest {
 
     @Test
     void restoresIntoNeitherOfTwoNewClusters() throws Exception {
-        Cluster one = new Cluster("i-1");
-        Cluster other = new Cluster("i-2");
+        Cluster one = new Cluster("i-00000001");
+        Cluster other = new Cluster("i-00000002");
         // The first is held up, behind its claim.
         one.lockedBy = Optional.of("another launcher");
         run(one, RecoveryMode.AUTO);
@@ -295,8 +348,8 @@ final class LostClusterRestoreTest {
 
     @Test
     void restoresIntoNeitherOfTwoNewClustersThatBeginAtOnce() throws Exception {
-        Cluster one = new Cluster("i-1");
-        Cluster other = new Cluster("i-2");
+        Cluster one = new Cluster("i-00000001");
+        Cluster other = new Cluster("i-00000002");
         meanwhile = () -> {
             meanwhile = () -> "";
             return run(other, RecoveryMode.AUTO);
@@ -309,7 +362,7 @@ final class LostClusterRestoreTest {
 
     @Test
     void restoresOnceWhereTheLaunchersOfTwoLeadersAreAtIt() throws Exception {
-        Cluster cluster = new Cluster("i-1");
+        Cluster cluster = new Cluster("i-00000001");
         List<Result> second = new ArrayList<>();
         meanwhile = () -> {
             Object first = cluster.launcher;
@@ -321,16 +374,17 @@ final class LostClusterRestoreTest {
 
         run(cluster, RecoveryMode.AUTO);
 
-        assertTrue(second.getFirst().text().contains("another server's launcher is at it"), second.toString());
+        assertTrue(second.getFirst().text().contains("another server's launcher holds the lock"), second.toString());
         assertEquals(1, cluster.restored);
     }
 
-    /// Each round is a process of its own, and a lock outlives its process by half a minute.
+    /// A lock that isn't released outlives its round by half a minute.
     @Test
     void restoresInTheNextRoundWhatThisOneCouldNot() throws Exception {
-        Cluster cluster = new Cluster("i-1");
+        Cluster cluster = new Cluster("i-00000001");
         store.writeText(
-                ClusterMarker.CLAIMS, ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-2")))));
+                ClusterMarker.CLAIMS,
+                ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-00000002")))));
         assertFalse(run(cluster, RecoveryMode.AUTO).settled());
         store.writeText(ClusterMarker.CLAIMS, "");
         cluster.launcher = new Object();
@@ -343,18 +397,18 @@ final class LostClusterRestoreTest {
         for (StoredSnapshot each : store.list()) {
             store.delete(each);
         }
-        Cluster cluster = new Cluster("i-1");
+        Cluster cluster = new Cluster("i-00000001");
         cluster.data.add("key app/one");
 
         assertTrue(run(cluster, RecoveryMode.AUTO).settled());
 
-        assertEquals(Optional.of("new-i-1"), cluster.id);
+        assertEquals(Optional.of("new-i-00000001"), cluster.id);
         assertEquals(0, cluster.restored);
     }
 
     @Test
     void leavesAClusterThatIsInUseAlone() throws Exception {
-        Cluster cluster = new Cluster("i-1");
+        Cluster cluster = new Cluster("i-00000001");
         cluster.data.add("key app/one");
 
         Result result = run(cluster, RecoveryMode.AUTO);

@@ -2,14 +2,21 @@ package consul.launcher.operator.snapshot;
 
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.SnapshotSettings;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.snapshot.NewCluster.Observation;
-import consul.launcher.operator.snapshot.NewCluster.Server;
-import consul.launcher.operator.snapshot.RestoreDecision.Restore;
+import consul.launcher.operator.cluster.ClusterFacts;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.OwnAgent;
+import consul.launcher.operator.snapshot.RestorePolicy.Restore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +28,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /// A new cluster of three servers, the store of a lost one, and the truth about both, of which the launcher sees a
 /// part.
@@ -72,22 +78,25 @@ final class LostClusterWorld {
     boolean locked = true;
     Optional<AwsFailure> failure = Optional.empty();
     boolean seesTagged = true;
+    boolean hasTag = true;
+    final List<Member> gossip = new ArrayList<>();
 
     /// The node name of the server on an instance.
     UnaryOperator<String> nameOf = id -> id;
 
-    final List<Instance> instances =
-            new ArrayList<>(List.of(Instance.server("i-1"), Instance.server("i-2"), Instance.server("i-3")));
+    final List<Instance> instances = new ArrayList<>(
+            List.of(Instance.server("i-00000001"), Instance.server("i-00000002"), Instance.server("i-00000003")));
 
     /// The instances of the store's cluster and of those with a claim.
-    final Map<String, State> others = new TreeMap<>(Map.of("i-old1", State.TERMINATED, "i-old2", State.TERMINATED));
+    final Map<String, State> others =
+            new TreeMap<>(Map.of("i-dead0001", State.TERMINATED, "i-dead0002", State.TERMINATED));
 
     final List<String> ownData = new ArrayList<>();
     final List<StoredSnapshot> snapshots =
             new ArrayList<>(List.of(snapshot("dc1", Duration.ofMinutes(30)), snapshot("dc1", Duration.ofMinutes(90))));
     final Set<SnapshotName> damaged = new HashSet<>();
-    final List<ClusterMarker> claims =
-            new ArrayList<>(List.of(new ClusterMarker(BLANK_ID, NOW, Set.of("i-1", "i-2", "i-3"))));
+    final List<ClusterMarker> claims = new ArrayList<>(
+            List.of(new ClusterMarker(BLANK_ID, NOW, Set.of("i-00000001", "i-00000002", "i-00000003"))));
 
     static StoredSnapshot snapshot(String datacenter, Duration age) {
         return new StoredSnapshot(new SnapshotName(NOW.minus(age), datacenter, 1000, "1.8.7", "0123456789abcdef"), 100);
@@ -112,25 +121,28 @@ final class LostClusterWorld {
         for (int i = 0; i < 5; i++) {
             if (rarely(random)) {
                 Instance changed = new Instance(
-                        "i-" + (i + 1),
+                        "i-0000000" + (i + 1),
                         anyState(random),
                         random.nextBoolean(),
                         Optional.of(Duration.ofMinutes(random.nextInt(60))).filter(age -> random.nextInt(3) > 0),
                         random.nextInt(3) > 0);
                 if (i == 0 || i >= world.instances.size()) {
                     // The own instance is as it is.
-                    world.instances.add(changed.id().equals("i-1") ? Instance.silent("i-9", changed.state()) : changed);
+                    world.instances.add(
+                            changed.id().equals("i-00000001")
+                                    ? Instance.silent("i-00000009", changed.state())
+                                    : changed);
                 } else {
                     world.instances.set(i, changed);
                 }
             }
         }
         if (rarely(random)) {
-            world.others.put("i-old1", anyState(random));
+            world.others.put("i-dead0001", anyState(random));
         }
         if (rarely(random)) {
-            world.claims.add(new ClusterMarker("other", NOW, Set.of("i-7")));
-            world.others.put("i-7", random.nextBoolean() ? State.RUNNING : State.TERMINATED);
+            world.claims.add(new ClusterMarker("other", NOW, Set.of("i-00000007")));
+            world.others.put("i-00000007", random.nextBoolean() ? State.RUNNING : State.TERMINATED);
         }
         return world;
     }
@@ -173,44 +185,51 @@ final class LostClusterWorld {
 
     /// As the first server's launcher sees it.
     RestoreFacts observed() {
-        List<Instance> answering = instances.stream()
-                .filter(instance -> instance.answers() && instance.state() == State.RUNNING)
-                .toList();
-        List<Instance> members = instances.stream().filter(Instance::member).toList();
-        Observation cluster = new Observation(
-                "i-1",
-                "dc1",
-                members.stream().map(LostClusterWorld::raftId).collect(Collectors.toSet()),
-                answering.stream()
-                        .map(instance -> new Server(
-                                nameOf.apply(instance.id()),
-                                instance.id(),
-                                raftId(instance),
-                                instance.age().map(NOW::minus)))
-                        .toList(),
-                Set.of(),
-                Optional.of(failure.<DescribeInstancesResult>map(it -> it)
-                        .orElseGet(() -> new Instances(
-                                seesTagged
-                                        ? instances.stream()
-                                                .map(instance -> listed(instance.id(), instance.state()))
-                                                .toList()
-                                        : List.of()))));
+        ClusterMarker owner = new ClusterMarker("lost", NOW, Set.of("i-dead0001", "i-dead0002"));
         return new RestoreFacts(
                 at,
                 new SnapshotSettings(Optional.empty(), interval, 30, mode),
-                clusterId,
-                BLANK_ID,
-                locked,
-                cluster,
-                new Instances(others.entrySet().stream()
-                        .map(each -> listed(each.getKey(), each.getValue()))
-                        .toList()),
-                ownData,
-                snapshots,
-                damaged,
-                Optional.of(new ClusterMarker("lost", NOW, Set.of("i-old1", "i-old2"))),
-                claims);
+                hasTag,
+                clusterFacts(),
+                new RestoreFacts.Content(clusterId, BLANK_ID, locked, ownData),
+                new RestoreFacts.Store(snapshots, damaged, Optional.of(owner), claims));
+    }
+
+    private ClusterFacts clusterFacts() {
+        List<RaftServer> configuration = instances.stream()
+                .filter(Instance::member)
+                .map(instance -> new RaftServer(raftId(instance), "", true))
+                .toList();
+        RaftStats raft = new RaftStats("Follower", 2, 10, 10, 10, Optional.empty(), configuration);
+        List<AgentReport> reports = instances.stream()
+                .filter(instance -> instance.answers() && instance.state() == State.RUNNING)
+                .map(instance -> report(instance, raft))
+                .toList();
+        OwnAgent own = new OwnAgent(new ApiAnswer.Ok<>(reports.getFirst()), new ApiAnswer.Ok<>(gossip));
+        List<Ec2Instance> named = new ArrayList<>();
+        others.forEach((id, state) -> named.add(listed(id, state)));
+        Ec2Round ec2 = new Ec2Round(at, new Instances(named), tagged());
+        return new ClusterFacts(at, "i-00000001", own, ec2, reports.subList(1, reports.size()), List.of());
+    }
+
+    private AgentReport report(Instance instance, RaftStats raft) {
+        Map<String, String> meta = new TreeMap<>();
+        instance.age()
+                .ifPresent(age -> meta.put(AgentSelf.EMPTY_SINCE, NOW.minus(age).toString()));
+        AgentReport.Node node = new AgentReport.Node(nameOf.apply(instance.id()), "dc1", 8301, meta);
+        return new AgentReport(instance.id(), raftId(instance), "", raft, "", node);
+    }
+
+    private DescribeInstancesResult tagged() {
+        if (failure.isPresent()) {
+            return failure.get();
+        }
+        if (!seesTagged) {
+            return new Instances(List.of());
+        }
+        return new Instances(instances.stream()
+                .map(instance -> listed(instance.id(), instance.state()))
+                .toList());
     }
 
     private static String raftId(Instance instance) {

@@ -1,12 +1,13 @@
-package consul.launcher.watch;
+package consul.launcher.operator.hooks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.consul.AutopilotServer;
 import consul.launcher.operator.aws.AutoScalingClient.Operation;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.protocol.Need;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,9 +22,11 @@ final class HookPolicyTest {
                 .toList();
     }
 
-    private static HookPolicy.Decision decision(String operation, String reason) {
-        return new HookPolicy.Decision(
-                operation.equals("NOTHING") ? Optional.empty() : Optional.of(Operation.valueOf(operation)), reason);
+    private static Decision<HookPolicy.Answer> decision(String operation, String reason) {
+        if (operation.equals("NOTHING")) {
+            return new Decision.Nothing<>(reason);
+        }
+        return new Decision.Do<>(new HookPolicy.Answer(Operation.valueOf(operation), reason));
     }
 
     @ParameterizedTest
@@ -38,17 +41,17 @@ final class HookPolicyTest {
             ''    | 3 | 0  | HEARTBEAT | this server is no voter yet
             o+++  | 3 | 0  | HEARTBEAT | this server is no voter yet
             -+++  | 3 | 0  | HEARTBEAT | this server isn't healthy yet
-            ++    | 3 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't bear the loss of one
-            ++    | 0 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't bear the loss of one
-            ++-   | 3 | 0  | HEARTBEAT | with 2 healthy voters of 3 the cluster can't bear the loss of one
-            +++-  | 3 | 0  | HEARTBEAT | with 3 healthy voters of 4 the cluster can't bear the loss of one
-            +++-- | 5 | 59 | HEARTBEAT | with 3 healthy voters of 5 the cluster can't bear the loss of one
-            +++-- | 5 | 60 | NOTHING   | with 3 healthy voters of 5 the cluster can't bear the loss of one, after\
+            ++    | 3 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't survive the loss of one
+            ++    | 0 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't survive the loss of one
+            ++-   | 3 | 0  | HEARTBEAT | with 2 healthy voters of 3 the cluster can't survive the loss of one
+            +++-  | 3 | 0  | HEARTBEAT | with 3 healthy voters of 4 the cluster can't survive the loss of one
+            +++-- | 5 | 59 | HEARTBEAT | with 3 healthy voters of 5 the cluster can't survive the loss of one
+            +++-- | 5 | 60 | NOTHING   | with 3 healthy voters of 5 the cluster can't survive the loss of one, after\
              60 minutes
             +     | 1 | 0  | COMPLETE  | this server is a healthy voter of 1
             ++    | 2 | 0  | COMPLETE  | this server is a healthy voter of 2
             """)
-    void letsAnInstanceIntoServiceOnceTheClusterCanBearTheNextLoss(
+    void letsAnInstanceIntoServiceOnceTheClusterCanSurviveTheNextLoss(
             String servers, int expected, long minutes, String operation, String reason) {
         assertEquals(
                 decision(operation, reason),
@@ -57,26 +60,12 @@ final class HookPolicyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, +++, 0, true",
-        "true, +++, 14, false",
-        "true, +++, 15, true",
-        "false, +++o, 59, false",
-        "true, +++o, 59, false",
-        "true, +++o, 60, true"
+        "LEFT, 0, COMPLETE, this server has left the cluster",
+        "LEFT, 90, COMPLETE, this server has left the cluster",
+        "TERMINATING, 59, HEARTBEAT, this server hasn't left the cluster yet",
+        "TERMINATING, 60, NOTHING, 'this server hasn''t left the cluster yet, after 60 minutes'",
     })
-    void letsTheLeaderLeaveLastAndEachAfterItsReplacementIsAVoter(
-            boolean leader, String servers, long seconds, boolean mayLeave) {
-        assertEquals(mayLeave, HookPolicy.mayLeave(leader, servers(servers), Duration.ofSeconds(seconds)));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "true, 0, COMPLETE, this server has left the cluster",
-        "true, 90, COMPLETE, this server has left the cluster",
-        "false, 59, HEARTBEAT, this server hasn't left the cluster yet",
-        "false, 60, NOTHING, 'this server hasn''t left the cluster yet, after 60 minutes'",
-    })
-    void letsAnInstanceEndOnceItsServerHasLeft(boolean left, long minutes, String operation, String reason) {
-        assertEquals(decision(operation, reason), HookPolicy.terminating(left, Duration.ofMinutes(minutes)));
+    void letsAnInstanceEndOnceItsServerHasLeft(Need.Cause cause, long minutes, String operation, String reason) {
+        assertEquals(decision(operation, reason), HookPolicy.terminating(cause, Duration.ofMinutes(minutes)));
     }
 }

@@ -1,13 +1,25 @@
-package consul.launcher.watch;
+package consul.launcher.operator.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.json.Json;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.task.Step;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TaggedInstances;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class RejoinByTagTest {
+final class RejoinTaskTest {
 
     @AutoClose
     private final FakeAgent own = new FakeAgent("9", 9);
@@ -31,22 +43,23 @@ final class RejoinByTagTest {
     private final ConsulClient agent = own.open();
     private Instant now = Instant.EPOCH;
     private int asked;
-    private RejoinByTag rejoin = rejoin(0);
+    private DutyDriver rejoin = rejoin(AgentRole.SERVER, 0);
 
-    private RejoinByTag rejoin(int servers) {
+    private DutyDriver rejoin(AgentRole role, int servers) {
 
         own.members = List.of(own.as(Member.Status.ALIVE), member("i-00000001", "10.0.0.1", Member.Status.ALIVE, true));
-        return new RejoinByTag(
-                own.name,
-                agent,
-                servers,
-                this::tagged,
-                host -> host.equals("10.0.0.2")
-                        ? stranger.open()
-                        : stranger.open().at("127.0.0.99"),
-                () -> 1.0,
-                () -> now,
-                log.log());
+        AgentProfile profile = new AgentProfile(role, Set.of(Duty.REJOIN), servers, own.name, 1);
+        return new DutyDriver(profile, task(1), new ConsulAgents(agent, this::open), () -> now, log.log());
+    }
+
+    private RejoinTask task(double chance) {
+        TaggedInstances ec2 = this::tagged;
+        Observer observer = new Observer(own.name, new ConsulAgents(agent, this::open), ec2, () -> now);
+        return new RejoinTask(new ServerJoiner(observer, agent, this::open), () -> chance);
+    }
+
+    private ConsulClient open(String host) {
+        return host.equals(stranger.ip) ? stranger.open() : stranger.open().at("127.0.0.99");
     }
 
     private static Member member(String name, String address, Member.Status status, boolean server) {
@@ -67,7 +80,20 @@ final class RejoinByTagTest {
     }
 
     @Test
+    void searchesForAClientOnlyIfItKnowsNoLivingServer() {
+        own.isServer = false;
+        rejoin = rejoin(AgentRole.CLIENT, 0);
+        pollForAMinute(false);
+        assertEquals(0, asked);
+
+        own.members = List.of(own.as(Member.Status.ALIVE));
+        pollForAMinute(false);
+        assertEquals(2, own.asked("PUT /v1/agent/join/"));
+    }
+
+    @Test
     void asksNobodyWhileAClientHasALeader() {
+        rejoin = rejoin(AgentRole.CLIENT, 0);
         for (int i = 0; i < 100; i++) {
             poll(true, Duration.ofMinutes(1));
         }
@@ -78,7 +104,7 @@ final class RejoinByTagTest {
 
     @Test
     void asksNoEc2WhileAServerSeesOthers() {
-        rejoin = rejoin(3);
+        rejoin = rejoin(AgentRole.SERVER, 3);
         for (int i = 0; i < 100; i++) {
             poll(true, Duration.ofSeconds(30));
         }
@@ -89,7 +115,7 @@ final class RejoinByTagTest {
 
     @Test
     void asksNobodyForTheOnlyServerOfACluster() {
-        rejoin = rejoin(1);
+        rejoin = rejoin(AgentRole.SERVER, 1);
         own.members = List.of(own.as(Member.Status.ALIVE));
         for (int i = 0; i < 100; i++) {
             poll(true, Duration.ofMinutes(1));
@@ -101,7 +127,7 @@ final class RejoinByTagTest {
     @Test
     void leavesAnElectionTheTimeItNeeds() {
         poll(false, Duration.ZERO);
-        poll(false, RejoinByTag.GRACE_PERIOD);
+        poll(false, Duration.ofSeconds(15));
         assertEquals(0, asked);
     }
 
@@ -109,7 +135,8 @@ final class RejoinByTagTest {
     void joinsWhomItDoesNotKnowAndNeverItself() {
         pollForAMinute(false);
 
-        assertEquals(List.of("/v1/agent/members", "/v1/agent/self", "PUT /v1/agent/join/10.0.0.2%3A8301"), own.asked);
+        assertEquals(1, own.asked("PUT"));
+        assertEquals(1, own.asked("PUT /v1/agent/join/10.0.0.2%3A8301"));
         log.assertHas("no leader: joined i-00000002 at 10.0.0.2, found by tag\n");
     }
 
@@ -135,7 +162,7 @@ final class RejoinByTagTest {
 
     @Test
     void joinsNewcomersToAServerThatLeadsAlone() {
-        rejoin = rejoin(3);
+        rejoin = rejoin(AgentRole.SERVER, 3);
         own.configuration = List.of(own.asVoter());
         own.members = List.of(
                 own.as(Member.Status.ALIVE),
@@ -176,8 +203,8 @@ final class RejoinByTagTest {
 
     @Test
     void asksEc2LessAndLessOftenAndSaysTheSameOnce() {
-        for (int second = 0; second < 3600; second++) {
-            poll(false, Duration.ofSeconds(1));
+        for (int second = 0; second < 3600; second += 5) {
+            poll(false, Duration.ofSeconds(5));
         }
         // After 25 s, then 20, 40, 80, 160 s apart, then 5 minutes: 5 and (3600 - 325) / 300.
         assertEquals(15, asked);
@@ -186,10 +213,16 @@ final class RejoinByTagTest {
 
     @Test
     void spreadsAFleetOverTheSecondHalfOfEachPause() {
-        assertEquals(Duration.ofSeconds(5), RejoinByTag.pause(0, 0));
-        assertEquals(Duration.ofSeconds(10), RejoinByTag.pause(0, 1));
-        assertEquals(Duration.ofSeconds(150), RejoinByTag.pause(50, 0));
-        assertEquals(RejoinByTag.MAX_PAUSE, RejoinByTag.pause(50, 1));
+        assertEquals(new Next.After(Duration.ofSeconds(10)), next(0, 0));
+        assertEquals(new Next.After(Duration.ofSeconds(20)), next(0, 1));
+        assertEquals(new Next.After(Duration.ofSeconds(150)), next(50, 0));
+        assertEquals(new Next.After(Duration.ofMinutes(5)), next(50, 1));
+    }
+
+    private Next next(int earlierCalls, double chance) {
+        Need need = new Need(Need.Cause.NO_LEADER, now);
+        Message.Call call = new Message.Call(Duty.REJOIN, need, earlierCalls, Optional.empty(), Json.newObject());
+        return task(chance).run(new Step(call, log.log()));
     }
 
     @Test
@@ -211,6 +244,6 @@ final class RejoinByTagTest {
 
     private void poll(boolean leader, Duration later) {
         now = now.plus(later);
-        rejoin.poll(leader);
+        rejoin.poll(leader ? "10.0.0.1:8300" : "");
     }
 }

@@ -1,21 +1,29 @@
-package consul.launcher.watch;
+package consul.launcher.operator.hooks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.health.Health;
+import consul.launcher.operator.aws.AutoScalingClient;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
+import consul.launcher.protocol.Duty;
+import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// A group that answers as the test says, and a clock that only the test moves.
-final class LifecycleHooksTest {
+final class HookTaskTest {
 
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
@@ -26,23 +34,32 @@ final class LifecycleHooksTest {
     private boolean waits = true;
     private boolean denied;
 
-    /// In a cluster of three.
-    private LifecycleHooks hooks(boolean voter) {
-        makeVoter(voter);
-        return new LifecycleHooks(
-                Optional.of("in"),
-                Optional.of("out"),
-                3,
-                agent.open(),
-                (operation, hook) -> {
-                    sent.add(operation + " " + hook);
-                    if (denied) {
-                        throw new AwsException(Kind.DENIED, "autoscaling:CompleteLifecycleAction", "denied; allow it");
-                    }
-                    return waits;
-                },
-                () -> now,
-                log.log());
+    private DutyDriver launch() {
+        return driver(Duty.LAUNCH_HOOK, "in", Health.Instance.IN_SERVICE);
+    }
+
+    private DutyDriver termination() {
+        return driver(Duty.TERMINATION_HOOK, "out", Health.Instance.TERMINATING);
+    }
+
+    /// Of a voter in a cluster of three.
+    private DutyDriver driver(Duty duty, String hook, Health.Instance instance) {
+        makeVoter(true);
+        agent.leader = "10.0.0.2:8300";
+        ConsulClient client = agent.open();
+        HookTask task = new HookTask(hook, 3, client, this::send, () -> now);
+        AgentProfile profile = new AgentProfile(AgentRole.SERVER, Set.of(duty), 3, agent.name, 0);
+        DutyDriver driver = new DutyDriver(profile, task, new ConsulAgents(client, _ -> client), () -> now, log.log());
+        driver.setInstance(instance);
+        return driver;
+    }
+
+    private boolean send(AutoScalingClient.Operation operation, String hook) throws AwsException {
+        sent.add(operation + " " + hook);
+        if (denied) {
+            throw new AwsException(Kind.DENIED, "autoscaling:CompleteLifecycleAction", "denied; allow it");
+        }
+        return waits;
     }
 
     private void makeVoter(boolean voter) {
@@ -53,21 +70,22 @@ final class LifecycleHooksTest {
     }
 
     /// The regular poll, 5 s later each time.
-    private void launching(LifecycleHooks hooks, int times) {
+    private void poll(DutyDriver hooks, int times) {
         for (int i = 0; i < times; i++) {
-            hooks.poll(false, true);
+            hooks.poll(agent.leader);
             now = now.plusSeconds(5);
         }
     }
 
     @Test
     void keepsALaunchOpenUntilTheServerIsAVoterAndCompletesItAtOnce() {
-        LifecycleHooks hooks = hooks(false);
-        launching(hooks, 5);
+        DutyDriver hooks = launch();
+        makeVoter(false);
+        poll(hooks, 5);
         assertEquals(List.of("HEARTBEAT in", "HEARTBEAT in"), sent);
 
         makeVoter(true);
-        launching(hooks, 50);
+        poll(hooks, 50);
 
         assertEquals(List.of("HEARTBEAT in", "HEARTBEAT in", "COMPLETE in"), sent);
         assertEquals(1, log.count("launch hook in not completed yet: this server is no voter yet"));
@@ -77,40 +95,48 @@ final class LifecycleHooksTest {
     /// A launcher that was started again on an instance in service, or before the group waits for the instance.
     @Test
     void asksForTwoMinutesWhetherTheGroupWaitsForALaunch() {
-        LifecycleHooks hooks = hooks(true);
+        DutyDriver hooks = launch();
         waits = false;
 
-        launching(hooks, 12);
+        poll(hooks, 12);
         assertEquals(3, sent.size());
-        launching(hooks, 1000);
+        poll(hooks, 1000);
 
         assertEquals(8, sent.size());
         assertEquals("", log.toString());
     }
 
     @Test
+    void asksNoAutopilotWithoutALeader() {
+        DutyDriver hooks = launch();
+        agent.leader = "";
+
+        poll(hooks, 1);
+
+        assertEquals(List.of("HEARTBEAT in"), sent);
+        assertEquals(0, agent.asked("/v1/operator"));
+    }
+
+    @Test
     void saysAnErrorOnceAndTriesAgain() {
-        LifecycleHooks hooks = hooks(true);
+        DutyDriver hooks = launch();
         denied = true;
 
-        launching(hooks, 12);
+        poll(hooks, 12);
         assertEquals(List.of("COMPLETE in", "COMPLETE in", "COMPLETE in"), sent);
         assertEquals(1, log.count("launch hook in can't be answered, "));
         assertEquals(1, log.count(": denied; allow it"));
         denied = false;
-        launching(hooks, 5);
+        poll(hooks, 5);
 
         assertEquals(1, log.count("launch hook in completed"));
     }
 
     @Test
     void endsItsHeartbeatsAfterAnHour() {
-        LifecycleHooks hooks = hooks(false);
+        DutyDriver hooks = termination();
 
-        for (int i = 0; i < 1000; i++) {
-            hooks.poll(true, true);
-            now = now.plusSeconds(5);
-        }
+        poll(hooks, 1000);
 
         assertEquals(180, sent.size());
         assertEquals(1, log.count("termination hook out gets no more heartbeats, and its default result decides"));
@@ -119,16 +145,15 @@ final class LifecycleHooksTest {
     /// The group may wait for a load balancer first.
     @Test
     void completesTheTerminationWheneverTheGroupBeginsToWait() {
-        LifecycleHooks hooks = hooks(false);
-        hooks.poll(true, true);
+        DutyDriver hooks = termination();
+        poll(hooks, 1);
         waits = false;
 
-        hooks.completeTermination(() -> true, (_, work) -> work.run(), pause -> {
-            now = now.plus(pause);
-            if (sent.size() == 20) {
-                waits = true;
-            }
-        });
+        hooks.setInstance(Health.Instance.LEFT);
+        poll(hooks, 76);
+        assertEquals(20, sent.size());
+        waits = true;
+        poll(hooks, 100);
 
         assertEquals("HEARTBEAT out", sent.getFirst());
         assertEquals(21, sent.size());
@@ -137,7 +162,7 @@ final class LifecycleHooksTest {
 
     @Test
     void sendsOnlyHeartbeatsForAnHourForAServerThatIsStillAVoter() {
-        hooks(true).completeTermination(() -> false, (_, work) -> work.run(), pause -> now = now.plus(pause));
+        poll(termination(), 1000);
 
         assertEquals(180, sent.size());
         assertEquals(List.of("HEARTBEAT out"), sent.stream().distinct().toList());
@@ -147,7 +172,9 @@ final class LifecycleHooksTest {
     void doesNotTryForeverToCompleteATermination() {
         denied = true;
 
-        hooks(false).completeTermination(() -> true, (_, work) -> work.run(), pause -> now = now.plus(pause));
+        DutyDriver hooks = termination();
+        hooks.setInstance(Health.Instance.LEFT);
+        poll(hooks, 1000);
 
         assertEquals(182, sent.size());
     }

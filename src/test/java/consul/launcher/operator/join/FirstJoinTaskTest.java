@@ -1,25 +1,34 @@
-package consul.launcher.watch;
+package consul.launcher.operator.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.health.AgentProfile;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.protocol.Duty;
+import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TaggedInstances;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class FirstJoinTest {
+final class FirstJoinTaskTest {
 
     @AutoClose
     private final FakeAgent client = new FakeAgent("9", 9);
@@ -35,9 +44,16 @@ final class FirstJoinTest {
 
     private void run(double chance) {
         ConsulClient agent = client.open();
-        ServerJoiner joiner = new ServerJoiner(client.name, agent, _ -> agent, () -> now);
-        new FirstJoin(joiner, 1, this::tagged, () -> chance, new RecordedLog().log())
-                .run(pause -> now = now.plus(pause), () -> false);
+        TaggedInstances ec2 = this::tagged;
+        Observer observer = new Observer(client.name, new ConsulAgents(agent, _ -> agent), ec2, () -> now);
+        FirstJoinTask task = new FirstJoinTask(new ServerJoiner(observer, agent, _ -> agent), () -> chance);
+        AgentProfile profile = new AgentProfile(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
+        DutyDriver driver = new DutyDriver(profile, task, observer.agents(), () -> now, new RecordedLog().log());
+        for (int second = 0; second < 150; second++) {
+            driver.poll("");
+            now = now.plusSeconds(1);
+        }
+        assertTrue(driver.isIdle());
     }
 
     private DescribeInstancesResult tagged() {
@@ -55,7 +71,8 @@ final class FirstJoinTest {
         run(chance);
 
         assertEquals(seconds, searchSeconds.toString());
-        assertEquals(60, client.asked("PUT /v1/agent/join/10.0.0.1"));
+        // Every 2 s, from second 2 to second 118.
+        assertEquals(59, client.asked("PUT /v1/agent/join/10.0.0.1"));
     }
 
     @Test
@@ -68,12 +85,12 @@ final class FirstJoinTest {
     }
 
     @Test
-    void givesUpIfTheTokenIsRefused() {
+    void asksOnlyItsAgentOnceAMinuteIfTheTokenIsRefused() {
         client.members = List.of();
 
         run(0);
 
-        assertEquals(1, client.asked("/v1/agent/members"));
+        assertEquals(3, client.asked("/v1/agent/members"));
         assertEquals(List.of(), searchSeconds);
     }
 }

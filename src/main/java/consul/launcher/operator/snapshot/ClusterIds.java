@@ -1,0 +1,30 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.consul.StateClient;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The cluster's ids in Consul's KV. The first value that is written to a key stays.
+record ClusterIds(StateClient state) {
+
+    Optional<String> read(String key) throws SnapshotException {
+        return SnapshotSaver.value(state.key(key, false), "for the cluster's id");
+    }
+
+    /// Returns false if the key exists already.
+    boolean create(String key, String id) throws SnapshotException {
+        return SnapshotSaver.value(state.create(key, id), "to keep the cluster's id");
+    }
+
+    String readOrCreate(String key) throws SnapshotException {
+        Optional<String> known = read(key);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        String id = UUID.randomUUID().toString();
+        if (create(key, id)) {
+            return id;
+        }
+        return read(key).orElseThrow(() -> new SnapshotException("the key " + key + " was just deleted: try again"));
+    }
+}

@@ -1,0 +1,68 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.operator.task.Obstacle;
+
+/// Why no snapshot is restored, and the next step for a person.
+enum RestoreObstacle implements Obstacle {
+    FOREIGN_DATACENTER(
+            "the store has snapshots of another datacenter, {}",
+            "give each datacenter a CONSUL_SNAPSHOT_URL of its own"),
+    OWN_DATA(
+            "the new cluster has data of its own already: {}",
+            "keep it, and give this cluster a CONSUL_SNAPSHOT_URL of its own; or replace it all by the newest"
+                    + " snapshot: consul-launcher snapshot restore latest"),
+    NO_TAG(
+            "no tag is configured, so nobody knows which other instances could hold the lost data",
+            "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries, or restore by hand:"
+                    + " consul-launcher snapshot restore latest"),
+    EC2("EC2 doesn't tell which instances could hold the lost data: {}", "fix that error; it is tried again"),
+    OWN_INSTANCE_UNSEEN(
+            "EC2's answer doesn't show this instance running with the tag, so it isn't about this cluster",
+            "check region and account of AWS_REGION and the credentials, and the tag of '{}'"),
+    MAY_COME_BACK(
+            "an instance that could hold the lost data is stopped or on its way down",
+            "start {}, which brings the data back without any loss; or terminate it for good"),
+    NO_ANSWER(
+            "a server that could hold the lost data doesn't answer",
+            "make Consul on {} answer at its HTTP port, or terminate the instance; if it is no server, take the tag"
+                    + " off it"),
+    OTHER_CLUSTER(
+            "a server holds the data of another cluster",
+            "keep the cluster whose data you want: on the others of {} stop Consul and move the data directory"
+                    + " away"),
+    HELD_DATA(
+            "a server may have been part of the lost cluster: its raft directory wasn't empty, or it began before"
+                    + " the newest snapshot was taken",
+            "look at {}; if its data directory has nothing that you need, restore by hand: consul-launcher snapshot"
+                    + " restore latest"),
+    LIVING_CLUSTER(
+            "another cluster may still add to these snapshots: the newest is young, and its servers {} aren't all"
+                    + " terminated",
+            "give each cluster a CONSUL_SNAPSHOT_URL of its own; if that cluster is lost, terminate its instances,"
+                    + " or wait for two intervals"),
+    CONTESTED(
+            "another new cluster wants to restore the same snapshots: {}",
+            "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own"),
+    DAMAGED(
+            "the newest snapshot can't be verified: {}",
+            "restore an older one by hand: consul-launcher snapshot list, then snapshot restore NAME"),
+    LOCKED("another server's launcher holds the lock for the restore", "nothing: it is tried again");
+
+    private final String what;
+    private final String nextStep;
+
+    RestoreObstacle(String what, String nextStep) {
+        this.what = what;
+        this.nextStep = nextStep;
+    }
+
+    @Override
+    public String what() {
+        return what;
+    }
+
+    @Override
+    public String nextStep() {
+        return nextStep;
+    }
+}

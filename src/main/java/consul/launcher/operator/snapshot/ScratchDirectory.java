@@ -1,0 +1,117 @@
+package consul.launcher.operator.snapshot;
+import consul.launcher.config.Variables;
+
+import consul.launcher.config.Environment;
+import consul.launcher.config.FileErrors;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/// A private directory for the temporary snapshot files of one round.
+///
+/// A killed operator can't delete its files, which are large and hold the cluster's secrets. So each directory has a
+/// file lock, which the kernel releases when its process ends, and the next operator deletes the unlocked ones. A
+/// process id wouldn't do, since containers may share `TMPDIR`.
+public final class ScratchDirectory implements AutoCloseable {
+
+    private static final String DIRECTORY_PREFIX = "consul-launcher-operator-";
+    private static final String LOCK_FILE = "consul-launcher.lock";
+
+    /// Also that of [SnapshotSaver#temporaryFile]. Files with other names are never deleted.
+    private static final String FILE_PREFIX = "consul-launcher-";
+
+    private final Path path;
+    private final FileChannel lock;
+
+    private ScratchDirectory(Path path, FileChannel lock) {
+        this.path = path;
+        this.lock = lock;
+    }
+
+    static ScratchDirectory create(Environment environment) throws SnapshotException {
+        Path parent = parent(environment);
+        try {
+            Path path = Files.createTempDirectory(parent, DIRECTORY_PREFIX);
+            return new ScratchDirectory(path, createLock(path));
+        } catch (IOException e) {
+            throw new SnapshotException("can't create a file in " + parent + " (" + FileErrors.describe(e)
+                    + "): set TMPDIR to a directory with room for a snapshot");
+        }
+    }
+
+    /// Deletes the directories of processes that have ended. Call it only while this process has none: closing a file
+    /// releases all of a process's locks on it.
+    public static void deleteAbandoned(Environment environment) {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(parent(environment), DIRECTORY_PREFIX + "*")) {
+            all.forEach(ScratchDirectory::deleteIfAbandoned);
+        } catch (IOException | DirectoryIteratorException e) {
+            // An unusable TMPDIR is reported when it is needed.
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /// Creates a file that only this user can read.
+    Path newFile() throws IOException {
+        return Files.createTempFile(path, FILE_PREFIX, ".snap");
+    }
+
+    @Override
+    public void close() {
+        try (lock) {
+            delete(path);
+        } catch (IOException | DirectoryIteratorException e) {
+            // The next round tries again.
+        }
+    }
+
+    private static Path parent(Environment environment) {
+        return environment.valueOrDefault(Variables.TMPDIR);
+    }
+
+    private static FileChannel createLock(Path directory) throws IOException {
+        FileChannel file =
+                FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        try {
+            file.lock();
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private static void deleteIfAbandoned(Path directory) {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        Path lockFile = directory.resolve(LOCK_FILE);
+        try (FileChannel file = FileChannel.open(
+                lockFile, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            if (file.tryLock() != null) {
+                delete(directory);
+            }
+        } catch (IOException | DirectoryIteratorException | OverlappingFileLockException e) {
+            // It is another user's, is in use, or is just being created or deleted.
+        }
+    }
+
+    /// The lock file goes last, so that the next operator finishes an interrupted deletion.
+    private static void delete(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, FILE_PREFIX + "*")) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
+            }
+        }
+        Files.delete(directory.resolve(LOCK_FILE));
+        Files.delete(directory);
+    }
+}

@@ -1,0 +1,78 @@
+package consul.launcher.operator.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.dispatch.ServerSearch;
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.task.Step;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Next;
+import consul.launcher.testkit.DutyDriver;
+import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TaggedInstances;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class FindServersTaskTest {
+
+    @AutoClose
+    private final FakeAgent agent = new FakeAgent("9", 9);
+
+    private ServerSearch search(TaggedInstances ec2) throws JsonException {
+        Agents agents = new ConsulAgents(agent.open(), _ -> agent.open());
+        Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
+
+        Next next = new FindServersTask(new Observer(agent.name, agents, ec2, InstantSource.system())).run(step);
+
+        assertEquals(new Next.Done(), next);
+        assertEquals(List.of(), agent.asked, "Consul doesn't run yet");
+        JsonNode notes = step.reply(next).notes();
+        return new ServerSearch(Json.list(notes, "addresses", Json::text), Json.text(notes, "problem"));
+    }
+
+    private static Ec2Instance instance(int number, State state) {
+        return new Ec2Instance("i-%08x".formatted(number), state, Optional.of("10.0.0." + number));
+    }
+
+    @Test
+    void listsTheAddressesOfRunningAndPendingInstances() throws JsonException {
+        Instances tagged = new Instances(List.of(
+                instance(1, State.RUNNING),
+                instance(2, State.STOPPED),
+                instance(3, State.SHUTTING_DOWN),
+                instance(4, State.PENDING),
+                new Ec2Instance("i-00000005", State.PENDING, Optional.empty())));
+
+        assertEquals(new ServerSearch(List.of("10.0.0.1", "10.0.0.4"), ""), search(() -> tagged));
+    }
+
+    @Test
+    void listsOnlySomeOfAFleet() throws JsonException {
+        List<Ec2Instance> fleet = IntStream.range(1, 200)
+                .mapToObj(number -> instance(number, State.RUNNING))
+                .toList();
+
+        assertEquals(16, search(() -> new Instances(fleet)).addresses().size());
+    }
+
+    @Test
+    void saysWhyEc2DidNotAnswer() throws JsonException {
+        AwsFailure denied = new AwsFailure(AwsFailure.Kind.DENIED, "ec2:DescribeInstances", "denied; allow it");
+
+        assertEquals(new ServerSearch(List.of(), "denied; allow it"), search(() -> denied));
+    }
+}

@@ -1,0 +1,76 @@
+package consul.launcher.testkit;
+
+import consul.launcher.config.Log;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.Agenda;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.health.Health;
+import consul.launcher.health.HealthTracker;
+import consul.launcher.health.Timed;
+import consul.launcher.health.WakeRule;
+import consul.launcher.json.Json;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/// Runs a task when a launcher would: by the real health tracker, wake rule and agenda, but without a process.
+public final class DutyDriver {
+
+    /// A reply comes a little after its call, so a pause of one poll interval skips a poll.
+    private static final Duration STEP_TIME = Duration.ofMillis(1);
+
+    private final AgentProfile profile;
+    private final Task task;
+    private final InstantSource clock;
+    private final Log log;
+    private final HealthTracker tracker;
+    private final Agenda agenda = new Agenda();
+    private Timed<Health.Instance> instance;
+
+    /// @param profile has the task's duty and no other
+    public DutyDriver(AgentProfile profile, Task task, Agents agents, InstantSource clock, Log log) {
+        this.profile = profile;
+        this.task = task;
+        this.clock = clock;
+        this.log = log;
+        this.tracker = new HealthTracker(profile, agents, new RecoveryFiles(Path.of("/nonexistent")), clock, log);
+        this.instance = new Timed<>(Health.Instance.RUNNING, clock.instant());
+    }
+
+    /// For a test that calls a task itself.
+    public static Step firstStep(Duty duty, Log log) {
+        Need need = new Need(Need.Cause.STARTING, Instant.EPOCH);
+        return new Step(new Call(duty, need, 0, Optional.empty(), Json.newObject()), log);
+    }
+
+    public void setInstance(Health.Instance state) {
+        instance = instance.update(state, clock.instant());
+    }
+
+    /// @param leader its address; empty text if the agent knows none
+    public void poll(String leader) {
+        tracker.update(AgentStatus.of(new ApiAnswer.Ok<>(leader)));
+        Health health = tracker.health(instance);
+        for (Call call : agenda.takeDue(new WakeRule(profile, health).needs(), health)) {
+            Step step = new Step(call, log);
+            Next next = task.run(step);
+            agenda.replied(step.reply(next), clock.instant().plus(STEP_TIME));
+        }
+    }
+
+    /// Whether no operator has to run.
+    public boolean isIdle() {
+        return agenda.isIdle(clock.instant());
+    }
+}
