@@ -80,6 +80,9 @@ final class PollLoop {
         Health health = tracker.health(termination.instance());
         if (agent.profile().has(Duty.SNAPSHOT)) {
             snapshotService.poll(health.leader().state());
+            if (health.leader().state() == Health.Leader.SELF) {
+                readiness.announceRestore();
+            }
         }
         dispatch(health);
     }

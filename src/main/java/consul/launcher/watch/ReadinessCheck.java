@@ -43,6 +43,11 @@ final class ReadinessCheck {
         writeFile();
     }
 
+    /// For each poll of a leader that takes snapshots.
+    void announceRestore() {
+        restore.announce();
+    }
+
     boolean isReady() {
         return ready;
     }

@@ -9,12 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a new server from being ready until it is settled whether its cluster gets the state of a lost one.
 final class RestoreWait {
 
-    /// How long the leader's operator has to begin. A leader that takes no snapshots never does.
+    /// How long the leader has to announce a restore. A leader that takes no snapshots never does.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
 
     private final StateClient state;
@@ -49,6 +50,14 @@ final class RestoreWait {
         boolean nobodyBegan = clock.instant().isAfter(firstPoll.plus(LONGEST_SILENCE)) && !exists(StateClient.BLANK_ID);
         if (nobodyBegan || exists(StateClient.CLUSTER_ID)) {
             end();
+        }
+    }
+
+    /// For each poll of the leader: tells all servers to go on waiting. Its operator does that too, but may be slow to
+    /// start or hang, and a single write to a server that is ready too early rules the restore out.
+    void announce() {
+        if (!over && !exists(StateClient.BLANK_ID)) {
+            var _ = state.create(StateClient.BLANK_ID, UUID.randomUUID().toString());
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --scenario NAME…] [--check]
-/// [--defaults] [--without] [--times N]`.
+/// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --faults | --scenario NAME…]
+/// [--check] [--defaults] [--without] [--times N]`.
 public final class Main {
 
     private static final int SIDE_BY_SIDE = 3;
@@ -33,7 +33,8 @@ int times = 1;
             String argument = args[i];
             String value = i + 1 < args.length ? args[i + 1] : "";
             switch (argument) {
-                case "--all" -> scenarios.addAll(List.of(Scenario.values()));
+                case "--all" -> scenarios.addAll(Scenario.losses());
+case "--faults" -> scenarios.addAll(Scenario.faults());
                 case "--defaults" -> defaults = true;
                 case "--check" -> check = true;
                 case "--without" -> hooks = false;
@@ -79,7 +80,7 @@ System.exit(exitCode);
 /// Plays several at once, since each mostly waits.
 private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
 Map<Run, String> results = new ConcurrentHashMap<>();
-try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
+try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
 for (Run run : runs) {
 threads.execute(() -> {
 ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -92,8 +93,16 @@ System.out.print(text.toString(UTF_8));
 return results;
 }
 
+/// The scenarios of `--faults` have few servers and hardly write, so all of them fit.
+private static int sideBySide(List<Run> runs) {
+boolean onlyFaults = runs.stream().map(Run::scenario).allMatch(Scenario.faults()::contains);
+return onlyFaults ? Scenario.faults().size() : SIDE_BY_SIDE;
+}
+
     private static Scenario usage() {
-        System.err.println("usage: bin/drill [--all | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
+        System.err.println("usage: bin/drill [--all | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
+System.err.println("  --all       the scenarios in which instances are lost or replaced");
+System.err.println("  --faults    those in which the operator or the launcher fails, from recovery-kill on");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// The losses that are played. Each ends well or throws an AssertionError.
 enum Scenario {
@@ -49,12 +50,31 @@ FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other fol
     STORE_DOWN("the same while the store is down: nobody is ready until it is back"),
     TORN_SNAPSHOT("the same, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
-    SHARED_STORE("a second cluster has the same store: neither gets the snapshots of the lost one");
+    SHARED_STORE("a second cluster has the same store: neither gets the snapshots of the lost one"),
+    RECOVERY_KILL("the operator is killed at each step of a recovery"),
+    RECOVERY_HANG_1("the operator is frozen at each step of a recovery, up to the last copy"),
+    RECOVERY_HANG_2("the operator is frozen at each later step of a recovery"),
+    RECOVERY_BLOCKED("the operator sends heartbeats, but hangs with Consul stopped and peers.json written"),
+    RECOVERY_LAUNCHER("the launcher is killed at each step of a recovery"),
+    RESTORE_KILL("the operator is killed at each step of a restore"),
+    RESTORE_HANG("the operator is frozen at each step of a restore"),
+    RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
+    BACKOFF("an operator that keeps failing is restarted after longer and longer pauses");
 
     private final String what;
 
     Scenario(String what) {
         this.what = what;
+    }
+
+    /// Those of `--all`, in which instances are lost or replaced.
+    static Set<Scenario> losses() {
+        return EnumSet.complementOf(EnumSet.copyOf(faults()));
+    }
+
+    /// Those of `--faults`, in which the operator or the launcher fails.
+    static Set<Scenario> faults() {
+        return EnumSet.range(RECOVERY_KILL, BACKOFF);
     }
 
     String label() {
@@ -66,7 +86,11 @@ FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other fol
     }
 
     int servers() {
-        return name().contains("FIVE") ? 5 : 3;
+        return switch (this) {
+case RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
+case RECOVERY_KILL, RECOVERY_HANG_1, RECOVERY_HANG_2, RECOVERY_BLOCKED, RECOVERY_LAUNCHER -> 2;
+default -> name().contains("FIVE") ? 5 : 3;
+};
     }
 
     /// Whether an autoscaling group with lifecycle hooks replaces the servers.
@@ -89,6 +113,10 @@ return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(thi
     }
 
     void play(Stage stage) {
+if (faults().contains(this)) {
+playFaults(stage);
+return;
+}
         if (compareTo(LIFETIME) > 0) {
             try (SnapshotDrill drill = new SnapshotDrill(stage)) {
                 drill.play(this);
@@ -101,6 +129,25 @@ case LARGE_VALUE -> new LargeValueDrill(stage).play();
 case ROLLING_RESTART -> new RollingRestart(stage).play();
 case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
 default -> playOnNewCluster(stage);
+}
+}
+
+/// Each hang lasts 30 s, and the backoff grows to a minute, so two scenarios share the hangs of a recovery.
+private void playFaults(Stage stage) {
+List<FaultStep> all = FaultStep.FIRST_COPY.through(FaultStep.RESUMED_VERIFICATION);
+List<FaultStep> early = FaultStep.FIRST_COPY.through(FaultStep.LAST_COPY);
+List<FaultStep> late = all.subList(early.size(), all.size());
+switch (this) {
+case RECOVERY_KILL -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_KILLED, all);
+case RECOVERY_HANG_1 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, early);
+case RECOVERY_HANG_2 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, late);
+case RECOVERY_BLOCKED -> new RecoveryFaults(stage).play(ProcessFault.THREAD_BLOCKED, List.of(FaultStep.BEFORE_START));
+case RECOVERY_LAUNCHER -> new RecoveryFaults(stage).play(ProcessFault.LAUNCHER_KILLED, all);
+case RESTORE_KILL -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_KILLED);
+case RESTORE_HANG -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_FROZEN);
+case RESTORE_LAUNCHER -> new RestoreFaults(stage, servers()).play(ProcessFault.LAUNCHER_KILLED);
+case BACKOFF -> new BackoffDrill(stage).play();
+default -> throw new IllegalStateException(label());
 }
 }
 

@@ -347,7 +347,7 @@ return cluster.start(Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstra
     }
 
     Path launcherFile(LocalAgent agent, String name) {
-        return Path.of(agent.environment().get("CONSUL_DATA_DIR"), "launcher", name);
+        return agent.data().resolve("launcher").resolve(name);
     }
 
     /// Counts the acknowledged writes that are gone.

@@ -88,6 +88,16 @@ public final class LocalAgent {
         return process;
     }
 
+    /// Consul's data directory.
+    public Path data() {
+        return Path.of(String.valueOf(environment.get("CONSUL_DATA_DIR")));
+    }
+
+    /// Whether its Consul answers, with or without a leader.
+    public boolean answers() {
+        return get("/v1/status/leader").isPresent();
+    }
+
     /// The address of the leader it knows, `127.0.0.11:8300` for example.
     public Optional<String> leader() {
         return get("/v1/status/leader").map(LocalAgent::unquoted).filter(address -> !address.isEmpty());
@@ -173,7 +183,7 @@ public final class LocalAgent {
 
     /// Whether its launcher says so to health checks.
     public boolean isReady() {
-        return Files.exists(Path.of(String.valueOf(environment.get("CONSUL_DATA_DIR")), ".launcher-ready"));
+        return Files.exists(data().resolve(".launcher-ready"));
     }
 
     /// The last lines of its log.

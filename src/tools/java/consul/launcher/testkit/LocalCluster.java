@@ -99,6 +99,11 @@ private final Path launcher;
         return io(() -> Files.createDirectories(directory.resolve(name)));
     }
 
+    /// The program `consul-launcher`.
+    public Path launcher() {
+        return launcher;
+    }
+
     public Ec2Mock ec2() {
         return ec2;
     }

@@ -125,7 +125,7 @@ public final class Running implements AutoCloseable {
     }
 
     /// A zombie is gone too, once its last thread is: its parent may never reap it.
-    private static boolean isGone(ProcessHandle process) {
+    public static boolean isGone(ProcessHandle process) {
         if (!process.isAlive()) {
             return true;
         }
