@@ -77,7 +77,8 @@ final class RecoveryConsole {
     }
 
     private int order(String plan) throws IOException, InterruptedException {
-        OrderProgress result = new PlanOrder(files, context.clock(), Thread::sleep).give(plan, this::showProgress);
+        PlanOrder order = new PlanOrder(files, context.clock(), Thread::sleep, this::launcherRuns);
+        OrderProgress result = order.give(plan, this::showProgress);
         return switch (result.stage()) {
             case VERIFIED -> context.print("plan " + plan + " is applied and verified\n");
             case STARTED ->
@@ -107,12 +108,20 @@ final class RecoveryConsole {
         if (never.isPresent()) {
             return never;
         }
-        if (DataDirectoryLock.take(files.data(), context.clock().instant()) instanceof DataDirectoryLock.Taken free) {
-            free.lock().close();
+        if (!launcherRuns()) {
             return Optional.of("no launcher runs with the data directory " + files.data()
                     + ": start its agent, in mode supervise, to get a current plan and to apply one");
         }
         return Optional.empty();
+    }
+
+    /// If the lock can't be checked, assumes that one does.
+    private boolean launcherRuns() {
+        if (DataDirectoryLock.take(files.data(), context.clock().instant()) instanceof DataDirectoryLock.Taken free) {
+            free.lock().close();
+            return false;
+        }
+        return true;
     }
 
     private String snapshots() {

@@ -1,9 +1,12 @@
 package consul.launcher.consul;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What a Consul agent says of itself, asked directly.
 ///
@@ -31,10 +34,9 @@ public record AgentReport(String name, String raftId, String address, RaftStats 
                 new Node(self.nodeName(), self.datacenter(), self.member().port(), self.meta()));
     }
 
-    /// The best log first (I4): an entry that was committed with any of them is in the log with the highest last
-    /// term, and in that term the highest index, which is raft's own rule for elections. Among equal logs a voter
-    /// comes before a newcomer that the last leader still gave its log to; then the raft id decides, so that every
-    /// survivor chooses the same one.
+    /// Raft's own order for elections: the highest last term, then the highest index. The first log has every
+    /// committed entry that any of them has. Among equal logs a voter comes first, and then the raft id decides, so
+    /// that all survivors choose the same one.
     public static final Comparator<AgentReport> BEST_LOG_FIRST = Comparator.comparingLong(
                     (AgentReport report) -> report.raft.lastTerm())
             .thenComparingLong(report -> report.raft.lastIndex())
@@ -62,9 +64,12 @@ public record AgentReport(String name, String raftId, String address, RaftStats 
 
     /// Whether both belong to the same cluster, as far as raft tells: their configurations have a server in common.
     public boolean isRelatedTo(AgentReport other) {
-        return knows(other.raftId)
-                || other.knows(raftId)
-                || raft.configuration().stream().anyMatch(server -> other.knows(server.id()));
+        return knows(other.raftId) || other.knows(raftId) || !Collections.disjoint(serverIds(), other.serverIds());
+    }
+
+    /// The raft ids in its configuration.
+    public Set<String> serverIds() {
+        return raft.configuration().stream().map(RaftServer::id).collect(Collectors.toSet());
     }
 
     /// Whether a server is in its configuration.

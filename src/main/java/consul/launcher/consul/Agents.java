@@ -30,7 +30,7 @@ public interface Agents {
     /// Makes the own agent take a raft snapshot, which needs no leader.
     ApiAnswer<?> takeSnapshot();
 
-    /// Asks other agents what they say of themselves, all at once.
+    /// Asks other agents what they say of themselves, in parallel.
     ///
     /// @param addresses as literals without brackets
     /// @param within limit for all of them together

@@ -16,6 +16,9 @@ import java.util.function.Function;
 /// @param opener makes the client for another agent at an address, which is a literal without brackets
 public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) implements Agents {
 
+    /// Bounds sockets and memory where thousands of instances carry the tag.
+    private static final int MAX_AT_ONCE = 64;
+
     @Override
     public ApiAnswer<String> leader() {
         return own.leader();
@@ -49,15 +52,14 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     @Override
     public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
         Map<String, ApiAnswer<AgentReport>> answers = new ConcurrentHashMap<>();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads =
+                Executors.newFixedThreadPool(MAX_AT_ONCE, Thread.ofVirtual().factory());
         try {
-            threads.invokeAll(
-                    addresses.stream()
-                            .map(address -> Executors.callable(
-                                    (Runnable) () -> answers.put(address, report(opener.apply(address)))))
-                            .toList(),
-                    within.toMillis(),
-                    TimeUnit.MILLISECONDS);
+            for (String address : addresses) {
+                var _ = threads.submit(() -> answers.put(address, report(opener.apply(address))));
+            }
+            threads.shutdown();
+            threads.awaitTermination(within.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

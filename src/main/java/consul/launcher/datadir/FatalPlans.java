@@ -31,7 +31,13 @@ public final class FatalPlans {
 
     /// What happened when Consul died of a plan; empty if it hasn't.
     public Optional<String> incident(String hash) throws IOException {
-        return files.read(file(hash)).or(() -> Optional.ofNullable(unwritten.get(hash)));
+        Optional<String> recorded = recordedIncident(files, hash);
+        return recorded.isPresent() ? recorded : Optional.ofNullable(unwritten.get(hash));
+    }
+
+    /// As [#incident], as far as the data directory has it.
+    public static Optional<String> recordedIncident(RecoveryFiles files, String hash) throws IOException {
+        return files.read(file(hash));
     }
 
     /// The file that a person deletes to allow another attempt.

@@ -45,7 +45,7 @@ public final class PauseLock {
 
     /// Whether another process holds the lock. Creates nothing.
     public boolean isHeld() {
-        if (!Files.exists(files.data.resolve(FILE))) {
+        if (!Files.exists(files.data().resolve(FILE))) {
             return false;
         }
         boolean taken = tryTake();

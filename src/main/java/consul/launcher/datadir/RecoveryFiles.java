@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// What recovery keeps and changes in Consul's data directory. Consul ignores the directory `launcher`, and other names
 /// than its own in `raft`.
@@ -20,13 +19,13 @@ public final class RecoveryFiles {
 
     public static final String LEDGER = "launcher/ledger";
 
-    /// Until when the own log was complete, while all is well; later than the ledger says.
+    /// When the own log was last known to be complete. The launcher writes it, so it is newer than the ledger's.
     public static final String COMPLETE = "launcher/complete";
 
     /// Kept from before Consul starts with a plan until that is verified.
     private static final String JOURNAL = "launcher/journal";
 
-    /// The content of peers.json that was planned, to know it again.
+    /// A copy of the planned `peers.json`, to tell it from a person's.
     private static final String PLANNED = "launcher/peers.json";
 
     /// What was decided last, for `recovery status` and `plan`.
@@ -42,13 +41,11 @@ public final class RecoveryFiles {
 
     private static final String PEERS = "raft/peers.json";
 
-    /// The file before it has its name: beside its place, since `raft` may be on another volume.
-    private static final String UNNAMED_PEERS = "raft/peers.json.launcher";
+    /// Where `peers.json` is written first. It is in `raft`, which may be on another volume.
+    private static final String STAGED_PEERS = "raft/peers.json.launcher";
 
     /// An earlier release also wrote the steps COPY and WRITE, in which Consul wasn't started yet.
     private static final Pattern JOURNAL_LINE = Pattern.compile("consul-launcher recovery (\\w+) (COPY|WRITE|START)\n");
-
-    private static final Pattern PEER_ID = Pattern.compile("\"id\": \"([^\"]+)\"");
 
     /// The origin of `raft/peers.json`.
     public enum PeersFile {
@@ -80,11 +77,11 @@ public final class RecoveryFiles {
     }
 
     public Path data() {
-        return files.data;
+        return files.data();
     }
 
     public Path path(String name) {
-        return files.data.resolve(name);
+        return files.data().resolve(name);
     }
 
     // ---- what is known
@@ -94,17 +91,17 @@ public final class RecoveryFiles {
     }
 
     public void write(String name, String text) throws IOException {
-        files.write(name, text, true);
+        files.write(name, text);
     }
 
     public void delete(String name) throws IOException {
         files.delete(name);
     }
 
-    /// As [#writeComplete] kept it; empty if there is none, or a damaged one.
+    /// When the own log was last known to be complete; empty if the file is missing or damaged.
     public Optional<Instant> completeAt() throws IOException {
         try {
-            return Optional.of(Instant.parse(intact(COMPLETE).strip()));
+            return Optional.of(Instant.parse(readOrEmpty(COMPLETE).strip()));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
@@ -112,10 +109,11 @@ public final class RecoveryFiles {
 
     /// Doesn't wait for the disk: after a power failure a loss looks larger than it is.
     public void writeComplete(Instant at) throws IOException {
-        files.write(COMPLETE, at + "\n", false);
+        files.writeUnsynced(COMPLETE, at + "\n");
     }
 
-    private String intact(String name) throws IOException {
+    /// Empty text if the file is missing or damaged.
+    private String readOrEmpty(String name) throws IOException {
         try {
             return files.read(name).orElse("");
         } catch (DamagedFileException e) {
@@ -126,26 +124,26 @@ public final class RecoveryFiles {
     /// When this raft id was made up: Consul writes the file once. Empty if the id isn't from there, as with
     /// `-node-id`.
     public Optional<Instant> idMadeAt(String raftId) throws IOException {
-        return intact(NODE_ID).strip().equalsIgnoreCase(raftId)
-                ? Optional.of(files.writtenAt(NODE_ID))
-                : Optional.empty();
+        if (!readOrEmpty(NODE_ID).strip().equalsIgnoreCase(raftId)) {
+            return Optional.empty();
+        }
+        return Optional.of(files.writtenAt(NODE_ID));
     }
 
     public DataState state() throws IOException {
-        return new DataState(files.data.toString(), read(OWNER), peersFile());
+        return new DataState(files.data().toString(), read(OWNER), peersFile());
     }
 
-    /// The launcher's peers.json has exactly the content that was planned; that is enough, since a power failure
-    /// may have damaged the journal.
+    /// Goes by the content alone, since a power failure may have damaged the journal.
     public PeersFile peersFile() throws IOException {
         if (!files.exists(PEERS)) {
             return PeersFile.ABSENT;
         }
-        String planned = intact(PLANNED);
-        return !planned.isEmpty() && planned.equals(intact(PEERS)) ? PeersFile.OURS : PeersFile.STRAY;
+        String planned = readOrEmpty(PLANNED);
+        return !planned.isEmpty() && planned.equals(readOrEmpty(PEERS)) ? PeersFile.OURS : PeersFile.STRAY;
     }
 
-    /// One that is too long gets another name, and a new one is begun.
+    /// A log that has grown too large is renamed to `audit.log.old`.
     public void appendAudit(String text) throws IOException {
         String before = "";
         try {
@@ -175,9 +173,9 @@ public final class RecoveryFiles {
     /// @throws IOException also if somebody else has written that file, which is never replaced
     public void writePlan(String hash, String peersJson) throws IOException {
         write(PLANNED, peersJson);
-        write(UNNAMED_PEERS, peersJson);
-        files.link(UNNAMED_PEERS, PEERS);
-        files.delete(UNNAMED_PEERS);
+        write(STAGED_PEERS, peersJson);
+        files.link(STAGED_PEERS, PEERS);
+        files.delete(STAGED_PEERS);
         write(JOURNAL, "consul-launcher recovery " + hash + " START\n");
     }
 
@@ -188,12 +186,12 @@ public final class RecoveryFiles {
 
     /// Empty if there is none, or a damaged one.
     public Optional<Journal> journal() throws IOException {
-        Matcher line = JOURNAL_LINE.matcher(intact(JOURNAL));
+        Matcher line = JOURNAL_LINE.matcher(readOrEmpty(JOURNAL));
         return line.matches() ? Optional.of(new Journal(line.group(1), line.group(2))) : Optional.empty();
     }
 
     public Set<String> plannedIds() throws IOException {
-        return PEER_ID.matcher(intact(PLANNED)).results().map(it -> it.group(1)).collect(Collectors.toSet());
+        return PeersJson.ids(readOrEmpty(PLANNED));
     }
 
     /// Leaves the old state, whatever was written. The journal goes first: otherwise a kill in between would look
@@ -207,7 +205,7 @@ public final class RecoveryFiles {
                 files.delete(PEERS);
             }
         }
-        files.delete(UNNAMED_PEERS);
+        files.delete(STAGED_PEERS);
         files.delete(PLANNED);
     }
 
@@ -216,16 +214,21 @@ public final class RecoveryFiles {
         files.delete(PLANNED);
     }
 
-    /// Why an operator must decide before Consul starts; empty if [#settleInterrupted] can.
+    /// Why a person must decide before Consul starts; empty if [#settleInterrupted] can.
     public Optional<String> undecidable() throws IOException {
-        return peersFile() == PeersFile.STRAY && journal().isEmpty() && files.exists(JOURNAL)
-                ? Optional.of(path(JOURNAL) + " is damaged, so it isn't known who wrote " + path(PEERS)
-                        + ": delete the journal if you wrote that file, or the file if you didn't")
-                : Optional.empty();
+        if (peersFile() != PeersFile.STRAY || !isJournalDamaged()) {
+            return Optional.empty();
+        }
+        return Optional.of(path(JOURNAL) + " is damaged, so it isn't known who wrote " + path(PEERS)
+                + ": delete the journal if you wrote that file, or the file if you didn't");
     }
 
-    /// Settles, before Consul starts, a plan whose application a kill cut off. A peers.json of ours that Consul
-    /// didn't take in yet is taken back: time has passed, and what was proven about the living may no longer be so.
+    private boolean isJournalDamaged() throws IOException {
+        return journal().isEmpty() && files.exists(JOURNAL);
+    }
+
+    /// Cleans up after a recovery that a kill cut off, before Consul starts. A plan that Consul hasn't taken in is
+    /// taken back, since its facts may be out of date.
     ///
     /// @throws IOException if that can't be done; then Consul must not start, since it would take in a plan that
     ///     may no longer hold
@@ -235,10 +238,8 @@ public final class RecoveryFiles {
             throw new IOException(undecidable.get());
         }
         PeersFile peers = peersFile();
-        boolean applied = applied().isPresent();
         Optional<Journal> journal = journal();
-        boolean damaged = journal.isEmpty() && files.exists(JOURNAL);
-        if (peers == PeersFile.ABSENT && applied) {
+        if (peers == PeersFile.ABSENT && applied().isPresent()) {
             log.warn("a quorum recovery was cut off after Consul took it in: it is verified once Consul runs");
             return;
         }
@@ -246,7 +247,7 @@ public final class RecoveryFiles {
             applied().ifPresent(new FatalPlans(this, log)::noteCutOff);
             log.warn("a quorum recovery was cut off before Consul took it in: " + path(PEERS)
                     + " is taken back, Consul starts as before");
-        } else if (damaged) {
+        } else if (isJournalDamaged()) {
             log.warn("a quorum recovery was cut off, and " + path(JOURNAL) + " is damaged: there is no " + path(PEERS)
                     + " that Consul could take in, Consul starts as it is");
         } else {

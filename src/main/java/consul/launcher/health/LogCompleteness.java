@@ -14,9 +14,9 @@ import java.time.Instant;
 /// @param caughtUp whether the log has caught up since the last gap or change of leader, and so is complete
 public record LogCompleteness(String leader, Instant contact, boolean caughtUp) {
 
-    /// A longer time without contact is a gap. A follower in contact may lack the very latest entries, and a leader
-    /// that lost its followers notices only when its lease ends: 0.5 s by default, at most 5 s with
-    /// `raft_multiplier` 10. So much is allowed for in any case.
+    /// A longer time without contact is a gap. Every estimate of a loss also includes this time: a follower may
+    /// lack the latest entries, and a leader notices lost followers only when its lease ends, after 5 s with
+    /// `raft_multiplier` 10.
     public static final Duration LAG = Duration.ofSeconds(5);
 
     /// When the launcher starts.

@@ -2,6 +2,7 @@ package consul.launcher.consul;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.FakeAgent;
@@ -10,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,9 +43,7 @@ final class ConsulAgentsTest {
     }
 
     private static AgentReport report(ApiAnswer<AgentReport> answer) {
-        return answer instanceof ApiAnswer.Ok<AgentReport>(AgentReport report)
-                ? report
-                : new AgentReport(answer.describe(), "", "", AgentReport.BLANK, "");
+        return answer.toOptional().orElseThrow(() -> new AssertionError(answer.describe()));
     }
 
     @Test
@@ -105,5 +107,29 @@ final class ConsulAgentsTest {
         assertEquals(
                 instance,
                 agents.registeredInstance(other.as(Member.Status.FAILED)).orElse(""));
+    }
+
+    @Test
+    void asksOnlySoManyOfThousandsAtOnce() {
+        AtomicInteger waiting = new AtomicInteger();
+        ConsulAgents silent = new ConsulAgents(agent, _ -> {
+            waiting.incrementAndGet();
+            assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+            throw new IllegalStateException("given up");
+        });
+        List<String> addresses =
+                IntStream.range(0, 5000).mapToObj(i -> "host-" + i).toList();
+
+        assertEquals(Map.of(), silent.ask(addresses, Duration.ofSeconds(1)));
+
+        assertTrue(waiting.get() <= 64, waiting::toString);
+    }
+
+    @Test
+    void asksAllOfMoreAgentsThanItAsksAtOnce() {
+        List<String> addresses =
+                IntStream.range(0, 100).mapToObj(i -> "host-" + i).toList();
+
+        assertEquals(Set.copyOf(addresses), agents.ask(addresses, LIMIT).keySet());
     }
 }

@@ -2,8 +2,10 @@ package consul.launcher.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.operator.recovery.Scene;
+import consul.launcher.consul.RaftStats;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +34,9 @@ class LogCompletenessTest {
         LogCompleteness log = LogCompleteness.UNKNOWN;
         for (String poll : polls.split(" ")) {
             String[] parts = poll.split("(?=[ab])");
-            log = log.on(START.plusSeconds(Long.parseLong(parts[0])), parts[1].substring(0, 1), poll.endsWith("="));
+            Instant at = START.plusSeconds(Long.parseLong(parts[0]));
+            String leader = parts[1].substring(0, 1);
+            log = poll.endsWith("=") ? log.afterCatchingUp(at, leader) : log.afterContact(at, leader);
         }
         assertEquals(complete, log.caughtUp());
     }
@@ -41,7 +45,11 @@ class LogCompletenessTest {
     @CsvSource({"5 100 5 100, true", "5 100 5 101, false", "4 900 5 100, false"})
     void reachesTheLeadersLogByItsLastEntryOfTheSameTerm(String ends, boolean reaches) {
         long[] end = Stream.of(ends.split(" ")).mapToLong(Long::parseLong).toArray();
-        Scene scene = Scene.of("abc");
-        assertEquals(reaches, LogCompleteness.reaches(scene.raft(end[0], end[1]), scene.raft(end[2], end[3])));
+
+        assertEquals(reaches, LogCompleteness.reaches(logUpTo(end[0], end[1]), logUpTo(end[2], end[3])));
+    }
+
+    private static RaftStats logUpTo(long term, long index) {
+        return new RaftStats("Follower", term, index, index, index, Optional.empty(), List.of());
     }
 }

@@ -2,8 +2,8 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.operator.task.Obstacle;
 
-/// Why there is no recovery although there may be need of one: a closed set, each with the exact next step. `{}`
-/// stands for the instances, servers or rules in question.
+/// Why a recovery is blocked, and the next step for a person. `{}` stands for the instances, servers or rules in
+/// question. If several servers block it for different reasons, the first reason in this order is reported.
 enum BlockedReason implements Obstacle {
     ACL_DENIED(
             "the token may not read what is needed",
@@ -20,7 +20,7 @@ enum BlockedReason implements Obstacle {
             "see consul-launcher doctor for why EC2 metadata can't be read; nobody can be proven dead without it"),
     STRAY_PEERS_JSON(
             "there is a raft/peers.json that the launcher did not write",
-            "finish what somebody began, by restarting Consul so that it takes the file in, or delete {}"),
+            "restart Consul so that it takes the file in, or delete {}"),
     DUPLICATE_IDENTITY(
             "two living servers have the same raft id or the same address",
             "one of them runs on a copy of the other's disk: stop Consul on the wrong one of {} and move its data"
@@ -55,7 +55,8 @@ enum BlockedReason implements Obstacle {
             "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand"
                     + " (docs/recovery.md)"),
     PROOF_INCOMPLETE(
-            "an instance was seen terminated, but not yet twice at least 30 s apart", "nothing: {} is looked at again"),
+            "an instance was seen terminated, but not yet twice at least 30 s apart",
+            "nothing: EC2 is asked again about {}"),
     CONTRADICTION(
             "an instance that was proven dead has answered",
             "find out who claims to run on {}, by its node metadata instance-id or else by its node name"),
@@ -72,7 +73,7 @@ enum BlockedReason implements Obstacle {
             "if that is acceptable, set CONSUL_QUORUM_RECOVERY_MAX_LOSS to more than {}, or to any"),
     STOP_FAILED(
             "Consul was not stopped, nothing was changed",
-            "mend what is named, or recover by hand (docs/recovery.md); it is tried again. {}"),
+            "mend the cause, or recover by hand (docs/recovery.md); it is tried again. {}"),
     APPLY_FAILED(
             "the plan could not be written, Consul runs with the old state",
             "check space and permissions of the data directory: {}"),
@@ -85,9 +86,9 @@ enum BlockedReason implements Obstacle {
             "the plan was applied, but the cluster is not as planned",
             "read Consul's log; the raft state from before is in {}");
 
-    final String what;
+    private final String what;
 
-    final String next;
+    private final String next;
 
     BlockedReason(String what, String next) {
         this.what = what;

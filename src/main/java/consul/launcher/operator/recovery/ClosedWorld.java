@@ -5,10 +5,10 @@ import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
-import consul.launcher.operator.recovery.RecoveryFacts.MayLive;
+import consul.launcher.operator.recovery.Liveness.MayLive;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -16,20 +16,32 @@ import java.util.TreeSet;
 /// living servers in gossip, and the servers of every holder's configuration on every instance that they were seen on.
 final class ClosedWorld {
 
-    private final RecoveryFacts snapshot;
+    private final RecoveryFacts facts;
 
-    /// The own agent's among them.
-    private final List<AgentReport> answers;
-
+    private final Liveness liveness;
+    /// The holders, and the servers of their configurations.
     private final Set<String> raftIds = new TreeSet<>();
 
-    ClosedWorld(RecoveryFacts snapshot) {
-        this.snapshot = snapshot;
-        this.answers = new ArrayList<>(snapshot.answers());
-        snapshot.self().ifPresent(answers::add);
-        for (AgentReport holder : snapshot.holders()) {
+    private final Set<String> answeredIds = new HashSet<>();
+    private final Set<String> answeredNames = new HashSet<>();
+    private final Set<String> answeredAddresses = new HashSet<>();
+    /// Where an agent has answered that names no instance.
+    private final Set<String> anonymousHosts = new HashSet<>();
+
+    ClosedWorld(RecoveryFacts facts) {
+        this.facts = facts;
+        this.liveness = new Liveness(facts);
+        for (AgentReport holder : facts.holders()) {
             raftIds.add(holder.raftId());
-            holder.raft().configuration().forEach(server -> raftIds.add(server.id()));
+            raftIds.addAll(holder.serverIds());
+        }
+        for (AgentReport answer : facts.allAnswers()) {
+            answeredIds.add(answer.raftId());
+            answeredNames.add(answer.name());
+            answeredAddresses.add(answer.address());
+            if (!InstanceId.isOne(answer.name())) {
+                anonymousHosts.add(Member.host(answer.address()));
+            }
         }
     }
 
@@ -37,20 +49,22 @@ final class ClosedWorld {
     List<MayLive> missing() {
         List<MayLive> missing = new ArrayList<>();
         for (String raftId : raftIds) {
-            if (!hasAnswered(raftId) && !snapshot.ledger().knowsInstance(raftId)) {
-                snapshot.mayLive(raftId).ifPresent(missing::add);
+            if (!answeredIds.contains(raftId) && !facts.ledger().knowsInstance(raftId)) {
+                liveness.mayLive(raftId).ifPresent(missing::add);
             }
         }
         for (String instance : silentInstances()) {
-            snapshot.instanceMayLive(instance).map(ClosedWorld::asSilent).ifPresent(missing::add);
+            if (facts.ledger().proof(instance).isEmpty()) {
+                missing.add(asSilent(liveness.unproven(instance)));
+            }
         }
         return missing.isEmpty() ? silentMembers() : missing;
     }
 
     private Set<String> silentInstances() {
         Set<String> instances = new TreeSet<>();
-        raftIds.forEach(raftId -> instances.addAll(snapshot.namesOf(raftId)));
-        if (snapshot.ec2().tagged() instanceof Instances tagged) {
+        raftIds.forEach(raftId -> instances.addAll(liveness.namesOf(raftId)));
+        if (facts.ec2().tagged() instanceof Instances tagged) {
             for (Ec2Instance instance : tagged.all()) {
                 if (hasAnsweredWithoutId(instance)) {
                     instances.remove(instance.id());
@@ -59,7 +73,7 @@ final class ClosedWorld {
                 }
             }
         }
-        answers.forEach(answer -> instances.remove(answer.name()));
+        instances.removeAll(answeredNames);
         return instances;
     }
 
@@ -69,18 +83,16 @@ final class ClosedWorld {
         if (instance.state() != Ec2Instance.State.RUNNING) {
             return false;
         }
-        return answers.stream()
-                .filter(answer -> !InstanceId.isOne(answer.name()))
-                .anyMatch(answer -> instance.address().equals(Optional.of(Member.host(answer.address()))));
+        return instance.address().isPresent()
+                && anonymousHosts.contains(instance.address().get());
     }
 
     /// The servers that are missing although all known instances are accounted for: one that has moved to an unknown
     /// instance, or that shares its instance with another.
     private List<MayLive> silentMembers() {
         List<MayLive> silent = new ArrayList<>();
-        for (Member member : snapshot.members()) {
-            boolean answered =
-                    answers.stream().anyMatch(answer -> answer.address().equals(member.raftAddress()));
+        for (Member member : facts.members()) {
+            boolean answered = answeredAddresses.contains(member.raftAddress());
             if (!answered
                     && (member.isLiveServer() || isMissingHolder(member.id().orElse("")))) {
                 String detail = member.name() + " may be alive at " + member.address() + ", but it did not answer";
@@ -91,13 +103,7 @@ final class ClosedWorld {
     }
 
     private boolean isMissingHolder(String raftId) {
-        return raftIds.contains(raftId)
-                && !hasAnswered(raftId)
-                && snapshot.mayLive(raftId).isPresent();
-    }
-
-    private boolean hasAnswered(String raftId) {
-        return answers.stream().anyMatch(answer -> answer.raftId().equals(raftId));
+        return raftIds.contains(raftId) && !answeredIds.contains(raftId) && !liveness.isDead(raftId);
     }
 
     private static MayLive asSilent(MayLive instance) {

@@ -3,16 +3,16 @@ package consul.launcher.operator.recovery;
 import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
-import consul.launcher.consul.RaftStats;
 import consul.launcher.health.LogCompleteness;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Upper bound of the acknowledged writes that are gone (I5): those that only servers had which are dead now.
+/// Upper bound of the acknowledged writes that are gone: those that only servers had which are dead now.
 ///
 /// Such a write was acknowledged after the own log was last known to be complete. EC2 doesn't tell when an instance
 /// died, only that it was dead when it was first seen terminated, so that ends the time.
@@ -26,11 +26,12 @@ record DataLossEstimate(Instant from, Instant until, String extent, String reaso
         return extent + ": " + reason;
     }
 
-    /// Writes were acknowledged without a survivor for no longer than that.
+    /// The longest time in which writes can have been acknowledged without a survivor.
     Duration bound() {
         return from.equals(Instant.MIN) ? RecoverySettings.ANY_LOSS : Duration.between(from, until);
     }
 
+    /// The bound as a value of the setting, rounded up.
     String limit() {
         return from.equals(Instant.MIN) ? "any finite time" : seconds(from, until) + "s";
     }
@@ -52,7 +53,7 @@ record DataLossEstimate(Instant from, Instant until, String extent, String reaso
                         + ", the dead servers were already too few for a quorum of their own");
     }
 
-    /// Tells what EC2's slowness adds from what the last contact leaves open.
+    /// The text has two parts: the time up to the last contact, and the time that EC2 took afterwards.
     private static DataLossEstimate window(Instant from, Instant complete, Instant until) {
         Instant contact = complete.isBefore(until) ? complete : until;
         return new DataLossEstimate(
@@ -66,57 +67,60 @@ record DataLossEstimate(Instant from, Instant until, String extent, String reaso
     }
 
     /// @param holders every survivor, the best log first
-    static DataLossEstimate of(RecoveryFacts snapshot, List<AgentReport> holders) {
-        RecoveryLedger ledger = snapshot.ledger();
+    static DataLossEstimate of(RecoveryFacts facts, List<AgentReport> holders) {
+        RecoveryLedger ledger = facts.ledger();
         if (ledger.completeAt().isEmpty()) {
             return unknown("this server's log was never known to be complete");
         }
         Instant complete = ledger.completeAt().get();
         Instant from = complete.minus(LogCompleteness.LAG);
-        if (helpless(snapshot, holders).filter(since -> !since.isAfter(from)).isPresent()) {
+
+        if (!lastPossibleCommit(facts, holders).isAfter(from)) {
             return none(complete);
         }
-        if (ledger.listed().filter(span -> span.covers(from, snapshot.at())).isEmpty()) {
+        boolean wasWatched =
+                ledger.listed().isPresent() && ledger.listed().get().covers(from, facts.at());
+        if (!wasWatched) {
             return unknown("EC2 was not watched all the time since the log was last known to be complete, " + complete);
         }
-        // From here on the others may have let in servers that no survivor ever heard of: the last of all to die
-        // counts.
-        return ledger.proofs().values().stream()
-                .map(DeathProof::first)
-                .max(Instant::compareTo)
-                .filter(last -> last.isAfter(from))
-                .map(last -> window(from, complete, last))
-                .orElse(none(complete));
+        // The dead may have added servers that no survivor has heard of, so the last death of any instance counts.
+        Instant lastDeath = ledger.latestDeath().map(DeathProof::first).orElse(Instant.MIN);
+        return lastDeath.isAfter(from) ? window(from, complete, lastDeath) : none(complete);
     }
 
-    /// When the voters that are dead now became too few to commit anything without a holder, or to change the
-    /// configuration so that they could: of n voters that takes at least half of them, rounded up (one step of the
-    /// configuration adds or removes one voter). Empty if that can't be said: while the end of the log, and with it
-    /// the latest configuration, may not be committed; or if one of them outlived the quorum, and so may have
-    /// recovered it as the only voter.
-    private static Optional<Instant> helpless(RecoveryFacts snapshot, List<AgentReport> holders) {
-        RaftStats best = holders.getFirst().raft();
-        if (best.commitIndex() < best.lastIndex()) {
-            return Optional.empty();
+    /// Until when the lost voters were enough to commit without a survivor; [Instant#MAX] if that isn't known.
+    private static Instant lastPossibleCommit(RecoveryFacts facts, List<AgentReport> holders) {
+        AgentReport best = holders.getFirst();
+        if (best.voters().isEmpty() || best.raft().commitIndex() < best.raft().lastIndex()) {
+            // No configuration is known to be committed.
+            return Instant.MAX;
         }
         Set<String> living = holders.stream().map(AgentReport::raftId).collect(Collectors.toSet());
-        List<RaftServer> voters = holders.getFirst().voters();
-        List<RaftServer> others =
+        List<RaftServer> voters = best.voters();
+        List<RaftServer> lost =
                 voters.stream().filter(voter -> !living.contains(voter.id())).toList();
-        int needed = (voters.size() + 1) / 2;
-        if (others.size() < needed) {
-            return Optional.of(Instant.MIN);
+        // Half of the voters are enough: by adding or removing one voter they become a majority.
+        int enough = Math.ceilDiv(voters.size(), 2);
+        if (lost.size() < enough) {
+            return Instant.MIN;
         }
-        boolean lostByTheLastDeath = voters.size() - others.size() + 1 > voters.size() / 2;
-        if (!lostByTheLastDeath) {
-            return Optional.empty();
+        int votersBeforeLastDeath = voters.size() - lost.size() + 1;
+        if (votersBeforeLastDeath <= voters.size() / 2) {
+            // One of them outlived the quorum, and may have recovered it as the only voter.
+            return Instant.MAX;
         }
-        return others.stream()
-                .filter(other -> snapshot.mayLive(other.id()).isEmpty())
-                .flatMap(other ->
-                        snapshot.proofs(other.id()).stream().map(DeathProof::first).max(Instant::compareTo).stream())
-                .sorted()
-                .skip(others.size() - needed)
-                .findFirst();
+        Liveness liveness = new Liveness(facts);
+        List<Instant> deaths =
+                lost.stream().map(voter -> deathOf(voter, liveness)).sorted().toList();
+        return deaths.get(lost.size() - enough);
+    }
+
+    /// When the last of a server's instances was first seen terminated; [Instant#MAX] if it may live.
+    private static Instant deathOf(RaftServer server, Liveness liveness) {
+        if (!liveness.isDead(server.id())) {
+            return Instant.MAX;
+        }
+        return Collections.max(liveness.proofs(server.id()), Comparator.comparing(DeathProof::first))
+                .first();
     }
 }

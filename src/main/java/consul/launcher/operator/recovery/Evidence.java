@@ -22,8 +22,6 @@ import java.util.function.Function;
 /// neither a death nor the absence of a leader.
 final class Evidence {
 
-    private static final Function<Member, Optional<String>> NO_CATALOG = _ -> Optional.empty();
-
     final LedgerFile ledger;
     final ServerInstances instances = new ServerInstances();
     final LeaderSightings sightings = new LeaderSightings();
@@ -71,12 +69,13 @@ final class Evidence {
         // In between, so that a slow EC2 and slow agents don't add up to a gap in the watch.
         pollLeader();
         ClusterFacts seen = observer.lookAtAgents(own, round, Observer.Limits.USUAL);
-        return add(seen, hasHadLeader() ? context.agents()::registeredInstance : NO_CATALOG);
+        return add(seen, hasHadLeader() ? context.agents()::registeredInstance : _ -> Optional.empty());
     }
 
     /// As [#gather], with what the own agent said before it was stopped.
     RecoveryFacts gatherWithConsulStopped() throws IOException {
-        return add(context.observer().look(own, knownInstances(), Observer.Limits.CONSUL_STOPPED), NO_CATALOG);
+        ClusterFacts seen = context.observer().look(own, knownInstances(), Observer.Limits.CONSUL_STOPPED);
+        return add(seen, _ -> Optional.empty());
     }
 
     private RecoveryFacts add(ClusterFacts seen, Function<Member, Optional<String>> catalog) throws IOException {

@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.Log;
+import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.DataFiles.DamagedFileException;
 import consul.launcher.datadir.RecoveryFiles;
 import java.io.IOException;
@@ -26,13 +27,14 @@ final class LedgerFile {
     /// @throws DamagedFileException if the file is no ledger
     static RecoveryLedger read(RecoveryFiles files) throws IOException {
         Optional<String> text = files.files().read(RecoveryFiles.LEDGER);
-        return text.isEmpty() ? RecoveryLedger.EMPTY : RecoveryLedger.read(text.get());
+        return text.isEmpty() ? RecoveryLedger.EMPTY : LedgerFormat.read(text.get());
     }
 
     /// Reads the file. A damaged one is set aside, and everything is proven again.
     void load(Instant now) throws IOException {
         try {
-            ledger = read(files).asOf(now);
+            ledger = read(files);
+            set(ledger.asOf(now));
         } catch (DamagedFileException e) {
             files.files().rename(RecoveryFiles.LEDGER, SET_ASIDE);
             log.warn("the proofs of death in " + files.path(RecoveryFiles.LEDGER) + " can't be read (" + e.getMessage()
@@ -51,7 +53,11 @@ final class LedgerFile {
         }
         ledger = changed;
         try {
-            files.write(RecoveryFiles.LEDGER, changed.text());
+            String text = changed.text();
+            if (text.length() > DataFiles.LARGEST) {
+                throw new IOException("the ledger would have more than " + DataFiles.LARGEST + " bytes");
+            }
+            files.write(RecoveryFiles.LEDGER, text);
             saved = true;
         } catch (IOException e) {
             saved = false;

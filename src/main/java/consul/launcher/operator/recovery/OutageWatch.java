@@ -57,7 +57,8 @@ final class OutageWatch {
     static OutageWatch begin(
             RecoveryContext context, Evidence evidence, RecoveryReporter reporter, PlanVerifier verifier, Call call) {
         Need need = call.need();
-        boolean wasForming = need.cause() == Need.Cause.STARTING && call.earlierCalls() == 0;
+        boolean isNew = evidence.ledger.get().completeAt().isEmpty();
+        boolean wasForming = isNew && need.cause() == Need.Cause.STARTING && call.earlierCalls() == 0;
         evidence.sightings.beginWatch(wasForming ? need.since() : context.now());
         OutageWatch outage = new OutageWatch(context, evidence, reporter, verifier, need);
         reporter.beginOutage(need.since(), outage.confirmedAt);

@@ -33,8 +33,11 @@ record PlanApplier(RecoveryContext context, Evidence evidence, RecoveryReporter 
     ///
     /// @return false if a leader appeared before anything was tried
     boolean apply(RecoveryPlan plan, String ordered) {
-        RaftBackup backup =
-                new RaftBackup(context.files(), plan.hash(), context.observer().clock());
+        RaftBackup backup = new RaftBackup(
+                context.files(),
+                context.copier(),
+                plan.hash(),
+                context.observer().clock());
         BlockedReason ifItFails = BlockedReason.STOP_FAILED;
         try {
             // Copying can take minutes, and a gap in the watch would begin the confirmation time anew.

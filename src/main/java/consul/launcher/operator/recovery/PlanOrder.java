@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.Sleeper;
+import consul.launcher.datadir.FatalPlans;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.recovery.OrderProgress.Stage;
 import consul.launcher.protocol.Duty;
@@ -9,11 +10,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// A person's order to apply a plan. The running operator carries it out: it has the launcher's credentials and has
 /// watched the outage, and a lost terminal doesn't interrupt it.
-public record PlanOrder(RecoveryFiles files, InstantSource clock, Sleeper sleeper) {
+///
+/// The progress file alone can be out of date after a kill, so the journal decides whether Consul has the plan.
+public record PlanOrder(RecoveryFiles files, InstantSource clock, Sleeper sleeper, BooleanSupplier launcherRuns) {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
@@ -28,35 +32,83 @@ public record PlanOrder(RecoveryFiles files, InstantSource clock, Sleeper sleepe
     /// @param onProgress gets each new stage
     /// @return `VERIFIED`, `FAILED`, or `STARTED` if Consul has taken the plan in and there is no leader yet
     public OrderProgress give(String hash, Consumer<Stage> onProgress) throws IOException, InterruptedException {
-        OrderProgress progress = new OrderProgress(hash, Stage.ORDERED, "");
-        progress.write(files);
+        new OrderProgress(hash, Stage.ORDERED, "").write(files);
         files.write(RecoveryFiles.ORDER, hash + "\n");
-        Instant lastChange = clock.instant();
-        while (progress.stage() != Stage.VERIFIED && progress.stage() != Stage.FAILED) {
-            Duration waited = Duration.between(lastChange, clock.instant());
-            if (progress.stage() == Stage.STARTED && waited.compareTo(ELECTION) > 0 && isTakenIn(hash)) {
-                return progress;
-            }
-            Duration limit = progress.stage() == Stage.ACCEPTED ? Duty.QUORUM.limit() : LONGEST_UNANSWERED;
-            if (waited.compareTo(limit) > 0) {
-                files.delete(RecoveryFiles.ORDER);
-                return new OrderProgress(hash, Stage.FAILED, "no result came in " + limit.toMinutes() + " minutes");
-            }
-            sleeper.sleep(POLL_INTERVAL);
-            OrderProgress current = OrderProgress.read(files).orElse(progress);
-            if (!current.plan().equals(hash)) {
-                return new OrderProgress(hash, Stage.FAILED, "plan " + current.plan() + " has taken its place");
-            }
-            if (current.stage() != progress.stage()) {
-                progress = current;
-                lastChange = clock.instant();
-                onProgress.accept(progress.stage());
-            }
+        OrderProgress result = awaitResult(hash, onProgress);
+        if (result.stage() == Stage.FAILED && files.read(RecoveryFiles.ORDER).equals(Optional.of(hash))) {
+            files.delete(RecoveryFiles.ORDER);
         }
-        return progress;
+        return result;
     }
 
-    private boolean isTakenIn(String hash) throws IOException {
-        return files.applied().equals(Optional.of(hash)) && files.peersFile() == RecoveryFiles.PeersFile.ABSENT;
+    private OrderProgress awaitResult(String hash, Consumer<Stage> onProgress)
+            throws IOException, InterruptedException {
+        Seen last = look(hash);
+        Instant lastChange = clock.instant();
+        while (true) {
+            sleeper.sleep(POLL_INTERVAL);
+            Seen seen = look(hash);
+            if (seen.progress().stage() != last.progress().stage()) {
+                onProgress.accept(seen.progress().stage());
+            }
+            if (!seen.equals(last)) {
+                // The files are read one after the other, so only two equal looks count.
+                last = seen;
+                lastChange = clock.instant();
+                continue;
+            }
+            Optional<OrderProgress> result = result(hash, seen, Duration.between(lastChange, clock.instant()));
+            if (result.isPresent()) {
+                return result.get();
+            }
+        }
+    }
+
+    /// @param isWritten whether the journal has the plan
+    /// @param isTakenIn whether Consul has also read and deleted its `peers.json`
+    private record Seen(
+            OrderProgress progress, boolean isWritten, boolean isTakenIn, boolean hasReport, boolean hasLauncher) {}
+
+    private Seen look(String hash) throws IOException {
+        OrderProgress progress = OrderProgress.read(files).orElse(new OrderProgress(hash, Stage.ORDERED, ""));
+        boolean isWritten = files.applied().equals(Optional.of(hash));
+        boolean isTakenIn = isWritten && files.peersFile() == RecoveryFiles.PeersFile.ABSENT;
+        boolean hasReport = files.files().exists(RecoveryFiles.REPORT);
+        return new Seen(progress, isWritten, isTakenIn, hasReport, launcherRuns.getAsBoolean());
+    }
+
+    /// Empty while the result is open.
+    private Optional<OrderProgress> result(String hash, Seen seen, Duration unchanged) throws IOException {
+        Stage stage = seen.progress().stage();
+        if (!seen.progress().plan().equals(hash)) {
+            return failed(hash, "plan " + seen.progress().plan() + " has taken its place");
+        }
+        if (stage == Stage.VERIFIED || stage == Stage.FAILED) {
+            return Optional.of(seen.progress());
+        }
+        if (seen.isTakenIn()) {
+            boolean isElectionOver = unchanged.compareTo(ELECTION) > 0;
+            return isElectionOver ? Optional.of(new OrderProgress(hash, Stage.STARTED, "")) : Optional.empty();
+        }
+        if (!seen.hasLauncher()) {
+            return failed(hash, "the launcher has ended; its next start takes back what Consul hasn't taken in");
+        }
+        if (stage == Stage.STARTED && !seen.isWritten()) {
+            String cause = FatalPlans.recordedIncident(files, hash).orElse("Consul was restarted");
+            return failed(hash, cause + ", and the plan was taken back");
+        }
+        if (stage == Stage.ORDERED && !seen.hasReport()) {
+            return failed(hash, "there is a leader again");
+        }
+        Duration limit = stage == Stage.ACCEPTED ? Duty.QUORUM.limit() : LONGEST_UNANSWERED;
+        if (unchanged.compareTo(limit) > 0) {
+            return failed(
+                    hash, "no result came in " + limit.toMinutes() + " minutes; see consul-launcher recovery status");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<OrderProgress> failed(String hash, String reason) {
+        return Optional.of(new OrderProgress(hash, Stage.FAILED, reason));
     }
 }

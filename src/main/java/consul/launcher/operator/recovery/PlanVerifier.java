@@ -53,16 +53,18 @@ final class PlanVerifier {
             fail(plan, "failed: Consul died of it", fatality.get());
             return;
         }
-        long lastIndex = plan.snapshot().self().orElseThrow().raft().lastIndex();
+        long lastIndex = plan.facts().self().orElseThrow().raft().lastIndex();
         String fault = fault(plan, lastIndex);
         if (fault.isEmpty()) {
             awaited = null;
-            close("plan " + plan.hash() + " is verified: there is a leader, every entry up to " + lastIndex
-                    + " is applied, the servers are as planned");
+            close(
+                    new OrderProgress(plan.hash(), OrderProgress.Stage.VERIFIED, ""),
+                    "plan " + plan.hash() + " is verified: there is a leader, every entry up to " + lastIndex
+                            + " is applied, the servers are as planned");
             context.log()
                     .warn("recovered by plan " + plan.hash() + "; loss: "
                             + plan.loss().text());
-            reporter.progress(plan.hash(), OrderProgress.Stage.VERIFIED, "");
+
         } else if (!context.now().isBefore(deadline)) {
             List<String> backup = List.of(plan.backupDirectory());
             fail(plan, "is not verified: " + fault, new Decision.Blocked<>(BlockedReason.VERIFY_FAILED, backup, fault));
@@ -86,11 +88,11 @@ final class PlanVerifier {
         String interrupted = "plan " + hash.get() + " was cut off after Consul took it in; ";
         String fault = missingServers(context.files().plannedIds(), self);
         if (fault.isEmpty()) {
-            close(interrupted + "verified");
-            reporter.progress(hash.get(), OrderProgress.Stage.VERIFIED, "");
+            close(new OrderProgress(hash.get(), OrderProgress.Stage.VERIFIED, ""), interrupted + "verified");
         } else {
-            close(interrupted + "not as planned: " + fault);
-            reporter.progress(hash.get(), OrderProgress.Stage.FAILED, fault);
+            close(
+                    new OrderProgress(hash.get(), OrderProgress.Stage.FAILED, fault),
+                    interrupted + "not as planned: " + fault);
         }
     }
 
@@ -112,13 +114,15 @@ final class PlanVerifier {
 
     private static String missingServers(Set<String> planned, AgentReport self) {
         Set<String> missing = new TreeSet<>(planned);
-        missing.removeIf(self::knows);
+        missing.removeAll(self.serverIds());
         return missing.isEmpty() ? "" : "the configuration lacks " + String.join(", ", missing);
     }
 
-    private void close(String result) {
-        reporter.attempt("the audit log can't be written", () -> {
+    /// The journal goes last, or `recovery apply` would conclude that the plan was taken back.
+    private void close(OrderProgress progress, String result) {
+        reporter.attempt("the plan's result can't be recorded", () -> {
             reporter.audit(result);
+            progress.write(context.files());
             context.files().forgetPlan();
         });
     }

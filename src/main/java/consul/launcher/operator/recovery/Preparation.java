@@ -24,9 +24,16 @@ record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier veri
 
     /// Consul logs each refusal as an error.
     private static final Duration DENIED_PAUSE = Duration.ofMinutes(2);
+    /// Short enough that the launcher keeps this process, which alone has an unsaved ledger.
+    private static final Duration UNSAVED_PAUSE = Duration.ofSeconds(20);
 
     /// @param earlierRuns since the servers last changed
     Next run(int earlierRuns) throws IOException {
+        Next next = learn(earlierRuns);
+        return evidence.ledger.isSaved() ? next : new Next.After(UNSAVED_PAUSE);
+    }
+
+    private Next learn(int earlierRuns) throws IOException {
         adoptData();
         OwnAgent own = evidence.askOwnAgent();
         if (!(own.self() instanceof ApiAnswer.Ok(AgentReport self))) {
@@ -46,10 +53,7 @@ record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier veri
             evidence.gather();
             return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));
         }
-        if (!evidence.ledger.isSaved()) {
-            // Soon enough to keep this process, which alone has the ledger.
-            return new Next.After(FIRST_SURVEY_PAUSE);
-        }
+
         if (evidence.ledger.get().completeAt().isEmpty() && gaps.silent().isEmpty()) {
             // The launcher tells that time after its second poll. Only the ledger keeps it through a power failure.
             return new Next.After(Durations.backoff(Duration.ofMillis(500), LONGEST_SURVEY_PAUSE, earlierRuns));

@@ -7,21 +7,19 @@ import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.cluster.Refusal;
+import consul.launcher.operator.recovery.Liveness.MayLive;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
-import consul.launcher.operator.recovery.RecoveryFacts.MayLive;
 import consul.launcher.operator.recovery.RecoveryPlan.ByHand;
 import consul.launcher.operator.task.Decision;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Decides whether a lost quorum may be recovered, and how: a ladder of guards. The first guard that isn't
-/// satisfied is the decision, and only behind the last one there is a plan. The order is that of what an operator
-/// wants to hear first.
+/// Decides whether a lost quorum may be recovered. The first guard that objects gives the decision. If none does,
+/// there is a plan.
 final class QuorumPolicy {
 
     static final String LEADER = "a leader was seen within the confirmation time";
@@ -30,59 +28,72 @@ final class QuorumPolicy {
             "a majority of the voters is alive and answers: electing a leader is Consul's own task";
     static final String NOT_A_HOLDER = "this server holds no raft state; the one that does decides";
 
-    private final RecoveryFacts snapshot;
+    private interface Guard {
+        Optional<Decision<RecoveryPlan>> objection(QuorumPolicy policy);
+    }
+
+    /// In the order in which a person wants to hear of them.
+    private static final List<Guard> GUARDS = List.of(
+            QuorumPolicy::otherCluster,
+            QuorumPolicy::leaderSeen,
+            QuorumPolicy::quorumAnswers,
+            QuorumPolicy::ownStateUnknown,
+            QuorumPolicy::instancesUnknown,
+            QuorumPolicy::identitiesDoubtful,
+            QuorumPolicy::oldQuorumPossible,
+            QuorumPolicy::serverMissing,
+            QuorumPolicy::noSurvivor,
+            QuorumPolicy::lossTooLarge);
+
+    private final RecoveryFacts facts;
+    private final Liveness liveness;
     private final String ownRaftId;
     private final List<AgentReport> holders;
     private final Set<String> holderIds;
 
-    private QuorumPolicy(RecoveryFacts snapshot) {
-        this.snapshot = snapshot;
-        this.ownRaftId = snapshot.self().map(AgentReport::raftId).orElse("");
-        this.holders = snapshot.holders();
+    private QuorumPolicy(RecoveryFacts facts) {
+        this.facts = facts;
+        this.liveness = new Liveness(facts);
+        this.ownRaftId = facts.self().map(AgentReport::raftId).orElse("");
+        this.holders = facts.holders();
         this.holderIds = holders.stream().map(AgentReport::raftId).collect(Collectors.toSet());
     }
 
-    /// What this snapshot allows. Pure: the same snapshot, the same decision.
-    static Decision<RecoveryPlan> decide(RecoveryFacts snapshot) {
-        QuorumPolicy planner = new QuorumPolicy(snapshot);
-        return planner.otherCluster()
-                .or(planner::leaderSeen)
-                .or(planner::quorumAnswers)
-                .or(planner::unreadable)
-                .or(planner::unlisted)
-                .or(planner::identitiesDoubtful)
-                .or(planner::oldQuorumPossible)
-                .or(planner::worldOpen)
-                .or(planner::noSurvivor)
-                .or(planner::lossTooLarge)
-                .orElseGet(() -> new Decision.Do<>(RecoveryPlan.of(snapshot, planner.holders, planner.byHand())));
+    /// Pure: the same facts give the same decision.
+    static Decision<RecoveryPlan> decide(RecoveryFacts facts) {
+        QuorumPolicy policy = new QuorumPolicy(facts);
+        for (Guard guard : GUARDS) {
+            Optional<Decision<RecoveryPlan>> objection = guard.objection(policy);
+            if (objection.isPresent()) {
+                return objection.get();
+            }
+        }
+        return new Decision.Do<>(RecoveryPlan.of(facts, policy.holders, policy.byHand()));
     }
 
-    /// Blank servers can found an empty cluster during an outage: its leader is no reason to be content.
+    /// Blank servers can found an empty cluster during an outage. This guard comes first, so that the leader of
+    /// that cluster doesn't hide the outage.
     private Optional<Decision<RecoveryPlan>> otherCluster() {
-        List<AgentReport> strangers = holders.stream()
-                .filter(one -> !holders.stream().allMatch(one::isRelatedTo))
-                .toList();
+        List<AgentReport> strangers = ClusterRelations.strangers(holders);
         return strangers.isEmpty() ? Optional.empty() : blocked(BlockedReason.SECOND_CLUSTER, names(strangers), "");
     }
 
-    /// I3: no agent may have seen a leader for the whole confirmation time.
+    /// No agent may have seen a leader during the confirmation time.
     private Optional<Decision<RecoveryPlan>> leaderSeen() {
-        Instant since = snapshot.at().minus(snapshot.settings().confirmation());
-        for (LeaderSeen seen : snapshot.leaders()) {
+        Instant since = facts.at().minus(facts.settings().confirmation());
+        for (LeaderSeen seen : facts.leaders()) {
             if (seen.at().isAfter(since)) {
                 return notNeeded(LEADER, seen.leader() + ", seen by " + seen.by() + " at " + seen.at());
             }
         }
-        return snapshot.watchedSince().isAfter(since)
-                ? Optional.of(new Decision.Wait<>(
-                        snapshot.watchedSince().plus(snapshot.settings().confirmation()),
-                        CONFIRMING,
-                        "watched since " + snapshot.watchedSince()))
-                : Optional.empty();
+        if (facts.watchedSince().isAfter(since)) {
+            Instant confirmedAt = facts.watchedSince().plus(facts.settings().confirmation());
+            return Optional.of(new Decision.Wait<>(confirmedAt, CONFIRMING, "watched since " + facts.watchedSince()));
+        }
+        return Optional.empty();
     }
 
-    /// I1, the harmless half: some holder could be elected right now, by servers that answer.
+    /// No recovery is needed if the servers that answer could elect a holder.
     private Optional<Decision<RecoveryPlan>> quorumAnswers() {
         for (AgentReport candidate : candidates()) {
             List<RaftServer> voters = candidate.voters();
@@ -94,74 +105,73 @@ final class QuorumPolicy {
         return Optional.empty();
     }
 
-    private Optional<Decision<RecoveryPlan>> unreadable() {
-        if (!snapshot.refusals().isEmpty()) {
-            Refusal first = snapshot.refusals().getFirst();
+    private Optional<Decision<RecoveryPlan>> ownStateUnknown() {
+        if (!facts.refusals().isEmpty()) {
+            Refusal first = facts.refusals().getFirst();
             return blocked(BlockedReason.ACL_DENIED, List.of(first.rule()), first.by() + " refused");
         }
-        if (snapshot.self().isEmpty()) {
+        if (facts.self().isEmpty()) {
             return blocked(BlockedReason.NO_LOCAL_ANSWER, List.of(), "");
         }
-        if (!InstanceId.isOne(snapshot.instanceId())) {
+        if (!InstanceId.isOne(facts.instanceId())) {
             return blocked(BlockedReason.NO_INSTANCE_ID, List.of(), "");
         }
-        // I8
-        return snapshot.data().peersFile() == RecoveryFiles.PeersFile.STRAY
-                ? blocked(
-                        BlockedReason.STRAY_PEERS_JSON, List.of(snapshot.data().path() + "/raft/peers.json"), "")
-                : Optional.empty();
+        if (facts.data().peersFile() == RecoveryFiles.PeersFile.STRAY) {
+            String file = facts.data().path() + "/raft/peers.json";
+            return blocked(BlockedReason.STRAY_PEERS_JSON, List.of(file), "");
+        }
+        return Optional.empty();
     }
 
-    /// I2 needs a whole list of the instances with the tag, from the right account and region.
-    private Optional<Decision<RecoveryPlan>> unlisted() {
-        Optional<String> tag = snapshot.settings().tag();
+    /// The list of the instances with the tag must be complete, and from the right account and region.
+    private Optional<Decision<RecoveryPlan>> instancesUnknown() {
+        Optional<String> tag = facts.settings().tag();
         if (tag.isEmpty()) {
             return blocked(BlockedReason.NO_TAG, List.of(), "");
         }
-        if (snapshot.ec2().tagged() instanceof AwsFailure failure) {
+        if (facts.ec2().tagged() instanceof AwsFailure failure) {
             return blocked(BlockedReason.EC2, List.of(failure.detail()), failure.message());
         }
-        String own = snapshot.instanceId();
-        return Ec2Round.trusted(snapshot.ec2().tagged(), own).isPresent()
-                ? Optional.empty()
-                : blocked(
-                        BlockedReason.OWN_INSTANCE_UNSEEN,
-                        List.of(own),
-                        "no running " + own + " among the instances with the tag " + tag.get());
+        String own = facts.instanceId();
+        if (Ec2Round.trusted(facts.ec2().tagged(), own).isEmpty()) {
+            String detail = "no running " + own + " among the instances with the tag " + tag.get();
+            return blocked(BlockedReason.OWN_INSTANCE_UNSEEN, List.of(own), detail);
+        }
+        return Optional.empty();
     }
 
     private Optional<Decision<RecoveryPlan>> identitiesDoubtful() {
-        List<AgentReport> risen = snapshot.answers().stream()
-                .filter(answer -> snapshot.ledger().proof(answer.name()).isPresent())
+        List<AgentReport> provenDead = facts.answers().stream()
+                .filter(answer -> facts.ledger().proof(answer.name()).isPresent())
                 .toList();
-        if (!risen.isEmpty()) {
-            return blocked(BlockedReason.CONTRADICTION, names(risen), "");
+        if (!provenDead.isEmpty()) {
+            return blocked(BlockedReason.CONTRADICTION, names(provenDead), "");
         }
-        Set<String> taken = new HashSet<>();
-        return holders.stream().allMatch(holder -> taken.add(holder.raftId()) && taken.add(holder.address()))
-                ? Optional.empty()
-                : blocked(BlockedReason.DUPLICATE_IDENTITY, names(holders), "");
+        long addresses = holders.stream().map(AgentReport::address).distinct().count();
+        if (holderIds.size() < holders.size() || addresses < holders.size()) {
+            return blocked(BlockedReason.DUPLICATE_IDENTITY, names(holders), "");
+        }
+        return Optional.empty();
     }
 
-    /// I1: of the voters of every configuration that a server could be elected by, so many must be proven dead that
-    /// the others are no majority.
+    /// In each candidate's configuration, so many voters must be proven dead that the others are no majority.
     private Optional<Decision<RecoveryPlan>> oldQuorumPossible() {
         for (AgentReport candidate : candidates()) {
             List<RaftServer> voters = candidate.voters();
             List<RaftServer> silent = silent(voters);
-            List<MayLive> undead = silent.stream()
-                    .flatMap(voter -> snapshot.mayLive(voter.id()).stream())
+            List<MayLive> unproven = silent.stream()
+                    .flatMap(voter -> liveness.mayLive(voter.id()).stream())
                     .toList();
-            if (isMajority(voters.size() - silent.size() + undead.size(), voters)) {
-                return blockedBy(undead);
+            if (isMajority(voters.size() - silent.size() + unproven.size(), voters)) {
+                return blockedBy(unproven);
             }
         }
         return Optional.empty();
     }
 
-    /// I2: every server that could hold raft state has answered or is proven dead.
-    private Optional<Decision<RecoveryPlan>> worldOpen() {
-        List<MayLive> silent = new ClosedWorld(snapshot).missing();
+    /// Every server that could hold raft state must have answered, or be proven dead.
+    private Optional<Decision<RecoveryPlan>> serverMissing() {
+        List<MayLive> silent = new ClosedWorld(facts).missing();
         return silent.isEmpty() ? Optional.empty() : blockedBy(silent);
     }
 
@@ -169,35 +179,37 @@ final class QuorumPolicy {
         if (holders.isEmpty()) {
             return blocked(BlockedReason.NO_SURVIVOR, List.of(), "");
         }
-        return holderIds.contains(ownRaftId)
-                ? Optional.empty()
-                : notNeeded(NOT_A_HOLDER, String.join(", ", names(holders)));
+        if (!holderIds.contains(ownRaftId)) {
+            return notNeeded(NOT_A_HOLDER, String.join(", ", names(holders)));
+        }
+        return Optional.empty();
     }
 
-    /// I5.
     private Optional<Decision<RecoveryPlan>> lossTooLarge() {
-        DataLossEstimate loss = DataLossEstimate.of(snapshot, holders);
-        return loss.bound().compareTo(snapshot.settings().maxLoss()) <= 0
-                ? Optional.empty()
-                : blocked(BlockedReason.LOSS_TOO_LARGE, List.of(loss.limit()), loss.text());
+        DataLossEstimate loss = DataLossEstimate.of(facts, holders);
+        if (loss.bound().compareTo(facts.settings().maxLoss()) > 0) {
+            return blocked(BlockedReason.LOSS_TOO_LARGE, List.of(loss.limit()), loss.text());
+        }
+        return Optional.empty();
     }
 
-    /// What leaves the plan to a person, if this server is to apply it.
+    /// Why only a person may apply the plan on this server.
     private Set<ByHand> byHand() {
         Set<ByHand> reasons = EnumSet.noneOf(ByHand.class);
-        // I7
-        Optional<String> owner = snapshot.data().owner();
-        if (!owner.equals(Optional.of(snapshot.instanceId()))) {
-            reasons.add(owner.isEmpty() ? ByHand.OWNER_UNKNOWN : ByHand.FOREIGN_DISK);
+        Optional<String> owner = facts.data().owner();
+        if (owner.isEmpty()) {
+            reasons.add(ByHand.OWNER_UNKNOWN);
+        } else if (!owner.get().equals(facts.instanceId())) {
+            reasons.add(ByHand.FOREIGN_DISK);
         }
-        if (snapshot.self().filter(candidates()::contains).isEmpty()) {
+        if (!candidates().contains(facts.self().orElseThrow())) {
             reasons.add(ByHand.NOT_A_VOTER);
         }
         return reasons;
     }
 
-    /// Servers that could stand for election at all. No leader is elected by a non-voter's configuration, so one that
-    /// already took in a plan doesn't hold up the others. All, if only newcomers are left that were no voters yet.
+    /// The holders that could be elected: those that are voters of their own configuration. So a survivor that has
+    /// taken a plan in as a non-voter doesn't block the others. If no voter is left, all holders count.
     private List<AgentReport> candidates() {
         List<AgentReport> voters = holders.stream().filter(AgentReport::isVoter).toList();
         return voters.isEmpty() ? holders : voters;
@@ -225,11 +237,13 @@ final class QuorumPolicy {
     }
 
     /// One reason at a time, the first in the order of [BlockedReason], with every server that it is true of.
-    private static Optional<Decision<RecoveryPlan>> blockedBy(List<MayLive> undead) {
+    private static Optional<Decision<RecoveryPlan>> blockedBy(List<MayLive> unproven) {
         BlockedReason first =
-                undead.stream().map(MayLive::reason).min(Enum::compareTo).orElseThrow();
-        List<MayLive> its = undead.stream().filter(it -> it.reason() == first).toList();
-        String detail = its.stream().map(MayLive::detail).distinct().sorted().collect(Collectors.joining(", "));
-        return blocked(first, its.stream().map(MayLive::subject).toList(), detail);
+                unproven.stream().map(MayLive::reason).min(Enum::compareTo).orElseThrow();
+        List<MayLive> affected =
+                unproven.stream().filter(server -> server.reason() == first).toList();
+        String detail =
+                affected.stream().map(MayLive::detail).distinct().sorted().collect(Collectors.joining(", "));
+        return blocked(first, affected.stream().map(MayLive::subject).toList(), detail);
     }
 }

@@ -34,7 +34,8 @@ public final class QuorumTask implements Task {
 
     public QuorumTask(
             RecoverySettings settings, Observer observer, RecoveryFiles files, ConsulControl consul, Log log) {
-        this(new RecoveryContext(settings, observer, QuorumPolicy::decide, files, consul, log));
+        this(new RecoveryContext(
+                settings, observer, QuorumPolicy::decide, files, new DiskRaftCopier(files.files()), consul, log));
     }
 
     QuorumTask(RecoveryContext context) {
@@ -53,7 +54,10 @@ public final class QuorumTask implements Task {
                 open(step);
             }
             Next next = advance(step);
-            step.remember(NOTE, new Memory(evidence.instances.memory(), coverage.memory()));
+            if (evidence.ledger.isSaved()) {
+                // Otherwise the next operator would take a server's move for recorded, although its ledger lacks it.
+                step.remember(NOTE, new Memory(evidence.instances.memory(), coverage.memory()));
+            }
             return next;
         } catch (IOException e) {
             step.warn("files", "the quorum can't be watched, which is tried again: " + e.getMessage());

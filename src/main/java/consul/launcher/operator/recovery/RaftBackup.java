@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 
 /// The copy of the raft directory from before a plan. Most of it is made while Consul still runs.
-record RaftBackup(RecoveryFiles files, String hash, InstantSource clock) {
+record RaftBackup(RecoveryFiles files, RaftCopier copier, String hash, InstantSource clock) {
 
     private static final Duration LONGEST_FIRST_COPY = Duration.ofMinutes(10);
 
@@ -24,9 +24,9 @@ record RaftBackup(RecoveryFiles files, String hash, InstantSource clock) {
             return;
         }
         discardUnfinished();
-        files.files().copyRaft(unfinished(), false, timeout(LONGEST_FIRST_COPY, meanwhile));
+        copier.update(unfinished(), timeout(LONGEST_FIRST_COPY, meanwhile));
         try {
-            files.files().copyRaft(unfinished(), false, timeout(LONGEST_LAST_COPY, meanwhile));
+            copier.update(unfinished(), timeout(LONGEST_LAST_COPY, meanwhile));
         } catch (IOException e) {
             throw new IOException(
                     "what Consul still writes to can't be copied in " + LONGEST_LAST_COPY.toSeconds() + " s: "
@@ -38,7 +38,7 @@ record RaftBackup(RecoveryFiles files, String hash, InstantSource clock) {
     /// With Consul stopped: copies what has changed, and gives the copy its final name.
     void finish() throws IOException {
         if (!isFinished()) {
-            files.files().copyRaft(unfinished(), true, timeout(LONGEST_LAST_COPY, () -> {}));
+            copier.complete(unfinished(), timeout(LONGEST_LAST_COPY, () -> {}));
             files.files().rename(unfinished(), RecoveryFiles.backup(hash));
         }
     }

@@ -18,6 +18,7 @@ record RecoveryContext(
         Observer observer,
         Function<RecoveryFacts, Decision<RecoveryPlan>> policy,
         RecoveryFiles files,
+        RaftCopier copier,
         ConsulControl consul,
         Log log) {
 

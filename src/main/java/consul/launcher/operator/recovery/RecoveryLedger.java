@@ -1,31 +1,25 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.InstanceId;
-import consul.launcher.datadir.DataFiles.DamagedFileException;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
-/// What must be remembered to prove a death, since EC2 forgets a terminated instance after about an hour and gossip
-/// a failed member after three days. A value: every observation gives a new one. Kept as text in the data
-/// directory, with the raft state that it is about.
+/// What must be remembered to prove a death, since EC2 forgets a terminated instance after about an hour, and
+/// gossip a failed member after three days. Immutable. [LedgerFile] keeps it in the data directory.
 ///
-/// @param proofs by instance id, permanent
+/// @param proofs by instance id
 /// @param seen instances that were seen terminated once so far, and when
 /// @param names by raft id, every instance that it was ever seen on: more than one where a disk moved. An entry that is
 ///     no instance id, such as a node name, stands for an unknown instance. Never learnt from an address
@@ -39,14 +33,15 @@ record RecoveryLedger(
         Optional<ObservationSpan> listed,
         Optional<Instant> completeAt) {
 
-    private static final String HEAD = "consul-launcher proof ledger 1";
+    /// A number of terminated instances. Each takes about 90 bytes of the file.
+    private static final int PRUNED_ABOVE = 1000;
 
     RecoveryLedger {
         proofs = Collections.unmodifiableMap(new TreeMap<>(proofs));
         seen = Collections.unmodifiableMap(new TreeMap<>(seen));
-        TreeMap<String, Set<String>> copy = new TreeMap<>();
-        names.forEach((id, its) -> copy.put(id, Collections.unmodifiableSet(new TreeSet<>(its))));
-        names = Collections.unmodifiableMap(copy);
+        Map<String, Set<String>> sorted = new TreeMap<>(names);
+        sorted.replaceAll((_, instances) -> Set.copyOf(instances));
+        names = Collections.unmodifiableMap(sorted);
     }
 
     static final RecoveryLedger EMPTY =
@@ -73,8 +68,8 @@ record RecoveryLedger(
         }
     }
 
-    /// What is still to be believed when it is read again: a time that is yet to come was taken from a clock that
-    /// went wrong, and would make the loss look smaller than it is. A death stays a death.
+    /// Drops the times that lie in the future. They come from a wrong clock, and would make the loss look smaller.
+    /// Proofs of death are kept.
     RecoveryLedger asOf(Instant now) {
         TreeMap<String, Instant> past = new TreeMap<>(seen);
         past.values().removeIf(at -> at.isAfter(now));
@@ -86,14 +81,24 @@ record RecoveryLedger(
                 completeAt.filter(at -> !at.isAfter(now)));
     }
 
-    /// Adds what EC2 answered in one poll. Only `terminated`, exactly, counts, and the second time only if it is far
-    /// enough from the first. An instance that isn't listed keeps what was seen; one that is listed otherwise
-    /// loses it.
+    /// Adds EC2's answers of one look. A second `terminated`, long enough after the first, proves a death. Any
+    /// other state cancels the first one. An instance that isn't listed stays as it is.
     RecoveryLedger observe(Ec2Round round, String ownId) {
-        TreeMap<String, DeathProof> newProofs = new TreeMap<>(proofs);
-        TreeMap<String, Instant> newSeen = new TreeMap<>(seen);
+        RecoveryLedger ledger = this;
         Optional<Instances> found = Ec2Round.trusted(round.byId(), ownId);
-        for (Ec2Instance instance : found.map(Instances::all).orElse(List.of())) {
+        if (found.isPresent()) {
+            ledger = withStates(found.get(), round.at()).pruned(found.get());
+        }
+        if (Ec2Round.trusted(round.tagged(), ownId).isPresent()) {
+            ledger = ledger.listedAt(round.at());
+        }
+        return ledger;
+    }
+
+    private RecoveryLedger withStates(Instances found, Instant at) {
+        Map<String, DeathProof> newProofs = new HashMap<>(proofs);
+        Map<String, Instant> newSeen = new HashMap<>(seen);
+        for (Ec2Instance instance : found.all()) {
             String id = instance.id();
             if (newProofs.containsKey(id) || !InstanceId.isOne(id)) {
                 continue;
@@ -102,57 +107,45 @@ record RecoveryLedger(
                 newSeen.remove(id);
                 continue;
             }
-            Instant first = newSeen.computeIfAbsent(id, unseen -> round.at());
-            if (Duration.between(first, round.at()).compareTo(DeathProof.SPACING) >= 0) {
-                newProofs.put(id, new DeathProof(id, first, round.at()));
+            Instant first = newSeen.computeIfAbsent(id, _ -> at);
+            if (!at.isBefore(first.plus(DeathProof.SPACING))) {
+                newProofs.put(id, new DeathProof(id, first, at));
                 newSeen.remove(id);
             }
         }
-        Optional<ObservationSpan> newListed =
-                Ec2Round.trusted(round.tagged(), ownId).isPresent()
-                        ? Optional.of(listed.orElse(new ObservationSpan(round.at(), round.at()))
-                                .until(round.at()))
-                        : listed;
-        return new RecoveryLedger(newProofs, newSeen, names, newListed, completeAt);
+        return new RecoveryLedger(newProofs, newSeen, names, listed, completeAt);
     }
 
-    RecoveryLedger learn(String raftId, String name) {
-        if (raftId.isEmpty() || name.isEmpty() || namesOf(raftId).contains(name)) {
+    /// Keeps the file small where a whole fleet carries the tag. A large ledger drops the instances that no server
+    /// was seen on and that EC2 no longer lists. The latest death stays, since it bounds the loss.
+    private RecoveryLedger pruned(Instances found) {
+        if (proofs.size() + seen.size() <= PRUNED_ABOVE) {
             return this;
         }
-        Map<String, Set<String>> learnt = new TreeMap<>(names);
-        Set<String> its = new TreeSet<>(namesOf(raftId));
-        its.add(name);
-        learnt.put(raftId, its);
-        return new RecoveryLedger(proofs, seen, learnt, listed, completeAt);
+        Set<String> needed = new HashSet<>();
+        names.values().forEach(needed::addAll);
+        found.all().forEach(instance -> needed.add(instance.id()));
+        latestDeath().ifPresent(proof -> needed.add(proof.instanceId()));
+
+        Map<String, DeathProof> keptProofs = new HashMap<>(proofs);
+        keptProofs.keySet().retainAll(needed);
+        Map<String, Instant> keptSeen = new HashMap<>(seen);
+        keptSeen.keySet().retainAll(needed);
+        return new RecoveryLedger(keptProofs, keptSeen, names, listed, completeAt);
     }
 
-    /// Adds where a server runs now, in the place of any unknown instance.
-    RecoveryLedger locate(String raftId, String name) {
-        RecoveryLedger located = learn(raftId, name);
-        for (String earlier : namesOf(raftId)) {
-            if (!earlier.equals(name) && !InstanceId.isOne(earlier)) {
-                located = located.forget(raftId, earlier);
-            }
-        }
-        return located;
+    private RecoveryLedger listedAt(Instant at) {
+        ObservationSpan span = listed.orElse(new ObservationSpan(at, at));
+        return new RecoveryLedger(proofs, seen, names, Optional.of(span.until(at)), completeAt);
     }
 
-    RecoveryLedger forget(String raftId, String name) {
-        if (!namesOf(raftId).contains(name)) {
-            return this;
-        }
-        Set<String> its = new TreeSet<>(namesOf(raftId));
-        its.remove(name);
-        Map<String, Set<String>> left = new TreeMap<>(names);
-        left.put(raftId, its);
-        return new RecoveryLedger(proofs, seen, left, listed, completeAt);
+    Optional<DeathProof> latestDeath() {
+        return proofs.values().stream().max(Comparator.comparing(DeathProof::first));
     }
 
     /// Whether EC2 could prove this server dead.
     boolean knowsInstance(String raftId) {
-        Set<String> its = namesOf(raftId);
-        return !its.isEmpty() && its.stream().allMatch(InstanceId::isOne);
+        return InstanceNames.areInstances(namesOf(raftId));
     }
 
     /// Whether EC2 has said so, once or twice.
@@ -161,9 +154,10 @@ record RecoveryLedger(
     }
 
     RecoveryLedger complete(Instant at) {
-        return completeAt.filter(known -> !known.isBefore(at)).isPresent()
-                ? this
-                : new RecoveryLedger(proofs, seen, names, listed, Optional.of(at));
+        if (completeAt.isPresent() && !at.isAfter(completeAt.get())) {
+            return this;
+        }
+        return new RecoveryLedger(proofs, seen, names, listed, Optional.of(at));
     }
 
     Set<String> namesOf(String raftId) {
@@ -174,64 +168,7 @@ record RecoveryLedger(
         return Optional.ofNullable(proofs.get(instanceId));
     }
 
-    /// One fact a line, readable for people, closed by the number of lines.
     String text() {
-        List<String> lines = new ArrayList<>(List.of(HEAD));
-        proofs.forEach((id, proof) -> lines.add("dead " + id + " " + proof.first() + " " + proof.second()));
-        seen.forEach((id, at) -> lines.add("seen " + id + " " + at));
-        names.forEach((id, its) -> its.forEach(name -> lines.add("name " + encoded(id) + " " + encoded(name))));
-        listed.ifPresent(span -> lines.add("listed " + span.from() + " " + span.to()));
-        completeAt.ifPresent(at -> lines.add("complete " + at));
-        lines.add("end " + lines.size());
-        return String.join("\n", lines) + "\n";
-    }
-
-    /// All or nothing: a forgotten name could make an instance look like the only one that a raft id was seen on.
-    /// What is lost is proven again while EC2 still knows it.
-    ///
-    /// @throws DamagedFileException with the line and what is wrong with it
-    static RecoveryLedger read(String text) throws DamagedFileException {
-        String[] lines = text.split("\n");
-        if (lines.length == 0 || !lines[0].equals(HEAD)) {
-            throw new DamagedFileException("line 1 is not '" + HEAD + "'");
-        }
-        if (!text.endsWith("\nend " + (lines.length - 1) + "\n")) {
-            throw new DamagedFileException("its end is missing: it was cut off, or lines were added or taken out");
-        }
-        Map<String, DeathProof> proofs = new TreeMap<>();
-        Map<String, Instant> seen = new TreeMap<>();
-        Map<String, Set<String>> names = new TreeMap<>();
-        Optional<ObservationSpan> listed = Optional.empty();
-        Optional<Instant> complete = Optional.empty();
-        for (int i = 1; i < lines.length - 1; i++) {
-            String[] words = lines[i].split(" ");
-            try {
-                switch (words[0] + " " + words.length) {
-                    case "dead 4" ->
-                        proofs.put(
-                                words[1], new DeathProof(words[1], Instant.parse(words[2]), Instant.parse(words[3])));
-                    case "seen 3" -> seen.put(words[1], Instant.parse(words[2]));
-                    case "name 3" ->
-                        names.computeIfAbsent(decoded(words[1]), id -> new TreeSet<>())
-                                .add(decoded(words[2]));
-                    case "listed 3" ->
-                        listed = Optional.of(new ObservationSpan(Instant.parse(words[1]), Instant.parse(words[2])));
-                    case "complete 2" -> complete = Optional.of(Instant.parse(words[1]));
-                    default -> throw new IllegalArgumentException("unknown");
-                }
-            } catch (DateTimeException | IllegalArgumentException e) {
-                throw new DamagedFileException("line " + (i + 1) + " '" + lines[i] + "': " + e.getMessage());
-            }
-        }
-        return new RecoveryLedger(proofs, seen, names, listed, complete);
-    }
-
-    /// Gossip lets a node name hold anything.
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    private static String decoded(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        return LedgerFormat.write(this);
     }
 }

@@ -1,15 +1,19 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.PeersJson;
 import consul.launcher.datadir.RecoveryFiles;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,10 +24,9 @@ import java.util.stream.Collectors;
 ///
 /// @param holders the survivors, the best log first: it becomes the only voter
 /// @param dead by raft id
-/// @param byHand why this server's launcher doesn't apply it by itself if this server becomes the voter; empty if it
-///     may
+/// @param byHand why only a person may apply it on this server; empty if mode `auto` may
 record RecoveryPlan(
-        RecoveryFacts snapshot,
+        RecoveryFacts facts,
         List<AgentReport> holders,
         List<DeadServer> dead,
         DataLossEstimate loss,
@@ -34,7 +37,7 @@ record RecoveryPlan(
         FOREIGN_DISK("the data directory was written by another instance"),
         NOT_A_VOTER("this server is no voter of its own configuration, and another one is");
 
-        private final String text;
+        final String text;
 
         ByHand(String text) {
             this.text = text;
@@ -44,24 +47,32 @@ record RecoveryPlan(
     /// A server of an old configuration that is gone for good.
     record DeadServer(RaftServer server, List<DeathProof> proofs) {}
 
-    static RecoveryPlan of(RecoveryFacts snapshot, List<AgentReport> holders, Set<ByHand> byHand) {
-        TreeMap<String, RaftServer> old = new TreeMap<>();
-        holders.forEach(
-                holder -> holder.raft().configuration().forEach(server -> old.putIfAbsent(server.id(), server)));
-        List<DeadServer> dead = old.values().stream()
-                .filter(server -> snapshot.mayLive(server.id()).isEmpty())
-                .map(server -> new DeadServer(server, snapshot.proofs(server.id())))
-                .toList();
-        return new RecoveryPlan(snapshot, holders, dead, DataLossEstimate.of(snapshot, holders), byHand);
+    static RecoveryPlan of(RecoveryFacts facts, List<AgentReport> holders, Set<ByHand> byHand) {
+        Map<String, RaftServer> oldServers = new TreeMap<>();
+        for (AgentReport holder : holders) {
+            holder.raft().configuration().forEach(server -> oldServers.putIfAbsent(server.id(), server));
+        }
+        Liveness liveness = new Liveness(facts);
+        List<DeadServer> dead = new ArrayList<>();
+        for (RaftServer server : oldServers.values()) {
+            if (liveness.isDead(server.id())) {
+                dead.add(new DeadServer(server, liveness.proofs(server.id())));
+            }
+        }
+        return new RecoveryPlan(facts, holders, dead, DataLossEstimate.of(facts, holders), byHand);
     }
 
     /// Twelve hexadecimal digits, the same on every survivor for as long as the dead, the survivors and their logs
     /// are the same.
     String hash() {
         StringBuilder core = new StringBuilder();
-        dead.forEach(it -> core.append("dead ").append(it.server().id()).append('\n'));
-        holders.forEach(it -> core.append("log %s %d %d\n"
-                .formatted(it.raftId(), it.raft().lastTerm(), it.raft().lastIndex())));
+        for (DeadServer gone : dead) {
+            core.append("dead %s\n".formatted(gone.server().id()));
+        }
+        for (AgentReport holder : holders) {
+            RaftStats log = holder.raft();
+            core.append("log %s %d %d\n".formatted(holder.raftId(), log.lastTerm(), log.lastIndex()));
+        }
         core.append(peersJson());
         try {
             byte[] digest =
@@ -72,24 +83,25 @@ record RecoveryPlan(
         }
     }
 
-    /// The content of `raft/peers.json` in the form of raft protocol 3, the same on every survivor. A
-    /// node id is a UUID and an address `ip:port`, so nothing needs escaping.
+    /// The content of `raft/peers.json`, the same on every survivor.
     String peersJson() {
-        return holders.stream()
-                .sorted(Comparator.comparing(AgentReport::raftId))
-                .map(it -> "  {\"id\": \"" + it.raftId() + "\", \"address\": \"" + it.address() + "\", \"non_voter\": "
-                        + !isVoter(it) + "}")
-                .collect(Collectors.joining(",\n", "[\n", "\n]\n"));
+        List<PeersJson.Peer> peers = new ArrayList<>();
+        for (AgentReport holder : holders) {
+            peers.add(new PeersJson.Peer(holder.raftId(), holder.address(), holder.equals(voter())));
+        }
+        peers.sort(Comparator.comparing(PeersJson.Peer::id));
+        return PeersJson.write(peers);
     }
 
-    private boolean isVoter(AgentReport holder) {
-        return holder.equals(holders.getFirst());
+    /// The survivor that becomes the only voter.
+    AgentReport voter() {
+        return holders.getFirst();
     }
 
-    /// Whether this server becomes the voter. Only that one may act by itself: the other survivors can't elect
-    /// anybody, and follow its leader without a change of their own. Two that act could become two clusters.
+    /// Whether this server becomes the voter. Only that one applies the plan automatically, since two that did
+    /// could become two clusters. The other survivors follow its leader without a restart.
     boolean isVoterHere() {
-        return snapshot.self().filter(this::isVoter).isPresent();
+        return facts.self().equals(Optional.of(voter()));
     }
 
     boolean isAutomatic() {
@@ -97,11 +109,11 @@ record RecoveryPlan(
     }
 
     String peersFile() {
-        return snapshot.data().path() + "/raft/peers.json";
+        return facts.data().path() + "/raft/peers.json";
     }
 
     String backupDirectory() {
-        return snapshot.data().path() + "/" + RecoveryFiles.backup(hash());
+        return facts.data().path() + "/" + RecoveryFiles.backup(hash());
     }
 
     String command() {
@@ -119,88 +131,10 @@ record RecoveryPlan(
     }
 
     String headline() {
-        long voters = dead.stream().filter(it -> it.server().voter()).count();
-        return "plan " + hash() + ": " + voters + " of "
-                + holders.getFirst().voters().size() + " voters are dead for good; "
-                + survivors().getFirst() + " becomes the only voter; loss: " + loss.extent();
+        return new PlanText(this).headline();
     }
 
     String text() {
-        return """
-                %s
-
-                Dead for good (EC2 said terminated, twice, each time with %s running in the same answer)
-                %s
-                New configuration (the best log is the only voter; the others follow it, and Consul promotes them)
-                %s
-                Loss: %s
-                The voter's whole log becomes valid, with %d entries at its end that are not known to have been acknowledged
-
-                On %s:
-                  stop Consul
-                  look again, and go on only with the same plan
-                  copy %s/raft to %s
-                  write %s:
-                %s  start Consul, wait for a leader and for this configuration
-
-                By the launcher itself: %s
-                By hand: %s on %s
-                """.formatted(
-                        headline(),
-                        snapshot.instanceId(),
-                        dead.stream().map(RecoveryPlan::line).collect(Collectors.joining()),
-                        holders.stream().map(this::line).collect(Collectors.joining()),
-                        loss.text(),
-                        uncommitted(),
-                        survivors().getFirst(),
-                        snapshot.data().path(),
-                        backupDirectory(),
-                        peersFile(),
-                        peersJson().indent(4),
-                        byLauncher(),
-                        command(),
-                        survivors().getFirst());
-    }
-
-    private String byLauncher() {
-        if (!InstanceId.isOne(survivors().getFirst())) {
-            return "no: " + survivors().getFirst()
-                    + " has no launcher that knows its instance; run consul snapshot save"
-                    + " -stale FILE there, then give it one or take these steps yourself";
-        }
-        if (!isVoterHere()) {
-            return "in mode auto by that of " + survivors().getFirst() + "; this server then follows it";
-        }
-        return byHand.isEmpty()
-                ? "yes, in mode auto"
-                : "no: " + byHand.stream().map(it -> it.text).collect(Collectors.joining("; "));
-    }
-
-    private static String line(DeadServer it) {
-        return "  " + role(it.server().voter()) + it.server().id()
-                + it.proofs().stream()
-                        .map(proof -> "  " + proof.instanceId() + " at " + proof.first() + " and " + proof.second())
-                        .collect(Collectors.joining())
-                + "\n";
-    }
-
-    private String line(AgentReport it) {
-        return "  %s%s  %s  %s  last entry: term %d, index %d\n"
-                .formatted(
-                        role(isVoter(it)),
-                        it.raftId(),
-                        it.name(),
-                        it.address(),
-                        it.raft().lastTerm(),
-                        it.raft().lastIndex());
-    }
-
-    private static String role(boolean voter) {
-        return voter ? "voter     " : "non-voter ";
-    }
-
-    private long uncommitted() {
-        var best = holders.getFirst().raft();
-        return Math.max(0, best.lastIndex() - best.commitIndex());
+        return new PlanText(this).full();
     }
 }

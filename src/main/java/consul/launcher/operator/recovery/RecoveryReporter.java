@@ -52,8 +52,8 @@ final class RecoveryReporter {
             }
         });
         files.delete(RecoveryFiles.ORDER);
-        files.delete(RecoveryFiles.REPORT);
         refuseOpenOrder("the operator was restarted");
+        attempt("can't delete the report of an earlier outage", () -> files.delete(RecoveryFiles.REPORT));
     }
 
     void beginOutage(Instant since, Instant decidesAt) {

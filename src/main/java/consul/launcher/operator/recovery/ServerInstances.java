@@ -5,123 +5,128 @@ import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out which instance each server runs on, for the ledger. Gossip has no node metadata, so the sources are, in
 /// this order: the server's own answer, the catalog, a node name that is an instance id.
 final class ServerInstances {
 
     /// A server under one node name.
-    record Node(String raftId, String name) {
-        Node(Member member) {
-            this(member.id().orElse(""), member.name());
-        }
-    }
+    private record Node(String raftId, String name) {}
 
-    /// How gossip showed each server last.
-    private final Map<Node, Member> lastSeen = new HashMap<>();
-
-    /// The servers that have answered, and haven't moved since.
-    private final Set<Node> confirmed = new HashSet<>();
+    /// How gossip showed a server.
+    ///
+    /// @param confirmed whether it has answered, and hasn't moved since
+    record Sighting(String id, String name, String address, boolean alive, boolean confirmed) {}
 
     /// What the next operator must know to notice that a server has moved.
-    record Memory(List<Member> lastSeen, Set<Node> confirmed) {}
+    record Memory(List<Sighting> lastSeen) {}
+
+    private final Map<Node, Sighting> lastSeen = new HashMap<>();
 
     Memory memory() {
-        return new Memory(List.copyOf(lastSeen.values()), Set.copyOf(confirmed));
+        return new Memory(List.copyOf(lastSeen.values()));
     }
 
     void restore(Memory memory) {
-        memory.lastSeen().forEach(member -> lastSeen.put(new Node(member), member));
-        confirmed.addAll(memory.confirmed());
+        memory.lastSeen().forEach(this::remember);
     }
 
     /// Returns the ledger with what this round shows.
     ///
-    /// @param answers of the agents that were asked, the own one among them
+    /// @param reports of the agents that were asked, the own one among them
     /// @param catalog looks up the instance in a member's node metadata
     RecoveryLedger learn(
             RecoveryLedger ledger,
             List<Member> members,
-            List<AgentReport> answers,
+            List<AgentReport> reports,
             Function<Member, Optional<String>> catalog) {
-        RecoveryLedger learnt = ledger;
+        InstanceNames names = new InstanceNames(ledger);
+        Answers answers = new Answers(reports);
         for (Member member : members) {
-            Node node = new Node(member);
-            if (answers.stream().anyMatch(answer -> answer.isFrom(member))) {
-                confirmed.add(node);
-            } else {
-                learnt = learnOfSilent(learnt, member, catalog);
+            String raftId = member.id().orElse("");
+            boolean confirmed = true;
+            if (answers.from(member).isEmpty()) {
+                confirmed = wasConfirmed(member);
+                if (mayHaveMoved(member, names.of(raftId), ledger)) {
+                    // This is no instance id, so nothing proves the server dead until its new instance is known.
+                    names.add(raftId, member.name() + " at " + member.address());
+                    confirmed = false;
+                }
+                if (!confirmed || !InstanceNames.areInstances(names.of(raftId))) {
+                    lookUp(member, names, catalog);
+                }
             }
-            lastSeen.put(node, member);
+            remember(new Sighting(raftId, member.name(), member.address(), member.isLiveServer(), confirmed));
         }
-        for (AgentReport answer : answers) {
-            learnt = learnt.locate(answer.raftId(), answer.name());
-        }
-        return learnt;
+        reports.forEach(report -> names.locate(report.raftId(), report.name()));
+        return names.putInto(ledger);
     }
 
-    private RecoveryLedger learnOfSilent(
-            RecoveryLedger before, Member member, Function<Member, Optional<String>> catalog) {
-        Node node = new Node(member);
-        RecoveryLedger ledger = before;
-        if (mayHaveMoved(member, ledger)) {
-            // This is no instance id, so nothing proves the server dead until its new instance is known.
-            ledger = ledger.learn(node.raftId(), member.name() + " at " + member.address());
-            confirmed.remove(node);
-        }
-        if (confirmed.contains(node) && ledger.knowsInstance(node.raftId())) {
-            return ledger;
-        }
-        Set<String> known = ledger.namesOf(node.raftId());
+    /// Learns a silent server's instance from the catalog, or else from its name.
+    private void lookUp(Member member, InstanceNames names, Function<Member, Optional<String>> catalog) {
+        String raftId = member.id().orElse("");
         Optional<String> registered = catalog.apply(member);
         if (registered.isPresent()) {
             // The catalog lags behind: an instance that is known already may be the one that the server has left.
-            return known.contains(registered.get()) ? ledger : ledger.locate(node.raftId(), registered.get());
+            if (!names.of(raftId).contains(registered.get())) {
+                names.locate(raftId, registered.get());
+            }
+            return;
         }
-        boolean isNewInstanceId = InstanceId.isOne(member.name()) && !lastSeen.containsKey(node);
-        if (known.isEmpty() || isNewInstanceId) {
-            return ledger.learn(node.raftId(), member.name());
+        boolean isNewInstanceId = InstanceId.isOne(member.name()) && lastSighting(member) == null;
+        if (names.of(raftId).isEmpty() || isNewInstanceId) {
+            names.add(raftId, member.name());
         }
-        return ledger;
     }
 
     /// Whether a server has a new address, or has come to life although its instances are terminated.
-    private boolean mayHaveMoved(Member member, RecoveryLedger ledger) {
-        Node node = new Node(member);
-        Member before = lastSeen.get(node);
+    private boolean mayHaveMoved(Member member, Set<String> instances, RecoveryLedger ledger) {
+        Sighting before = lastSighting(member);
         if (before != null && !before.address().equals(member.address())) {
             return true;
         }
-        boolean wasAlive = before != null && before.isLiveServer();
+        boolean wasAlive = before != null && before.alive();
         if (wasAlive || !member.isLiveServer()) {
             return false;
         }
-        Set<String> instances = ledger.namesOf(node.raftId());
         return !instances.isEmpty() && instances.stream().allMatch(ledger::wasTerminated);
+    }
+
+    private boolean wasConfirmed(Member member) {
+        Sighting before = lastSighting(member);
+        return before != null && before.confirmed();
+    }
+
+    private @Nullable Sighting lastSighting(Member member) {
+        return lastSeen.get(new Node(member.id().orElse(""), member.name()));
+    }
+
+    private void remember(Sighting sighting) {
+        lastSeen.put(new Node(sighting.id(), sighting.name()), sighting);
     }
 
     /// Forgets each node name that was taken for an instance id, if the server itself names another instance and EC2
     /// knows none of that name. Such a name could never be proven dead, and would block every recovery.
     static RecoveryLedger forgetMereNames(
-            RecoveryLedger ledger, List<Member> members, List<AgentReport> answers, Instances listed) {
-        RecoveryLedger cleaned = ledger;
+            RecoveryLedger ledger, List<Member> members, List<AgentReport> reports, Instances listed) {
+        InstanceNames names = new InstanceNames(ledger);
+        Answers answers = new Answers(reports);
         for (Member member : members) {
             String name = member.name();
-            if (listed.state(name).isPresent() || ledger.proof(name).isPresent()) {
+            Optional<AgentReport> answer = answers.from(member);
+            if (answer.isEmpty() || answer.get().name().equals(name)) {
                 continue;
             }
-            for (AgentReport answer : answers) {
-                if (answer.isFrom(member) && !answer.name().equals(name)) {
-                    cleaned = cleaned.forget(answer.raftId(), name);
-                }
+            if (listed.state(name).isEmpty() && ledger.proof(name).isEmpty()) {
+                names.removeIf(answer.get().raftId(), name::equals);
             }
         }
-        return cleaned;
+        return names.putInto(ledger);
     }
 }

@@ -14,10 +14,9 @@ import java.util.Set;
 ///
 /// @param members the servers in gossip
 /// @param answers the own agent's among them
-/// @param denied whether a server refused the token, which it logs as an error
-record ServerSurvey(AgentReport self, List<Member> members, List<AgentReport> answers, boolean denied) {
+record ServerSurvey(AgentReport self, List<Member> members, List<AgentReport> answers) {
 
-    /// The regular poll waits for so long at most.
+    /// Short, since an outage isn't watched until this step has ended.
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
     static ServerSurvey take(Agents agents, AgentReport self, List<Member> members) {
@@ -26,25 +25,25 @@ record ServerSurvey(AgentReport self, List<Member> members, List<AgentReport> an
                 .map(Member::address)
                 .toList();
         List<AgentReport> answers = new ArrayList<>(List.of(self));
-        boolean denied = false;
         for (ApiAnswer<AgentReport> answer : agents.ask(addresses, LIMIT).values()) {
             answer.toOptional().ifPresent(answers::add);
-            denied |= answer instanceof ApiAnswer.Denied;
         }
-        return new ServerSurvey(self, members, answers, denied);
+        return new ServerSurvey(self, members, answers);
     }
 
     /// @param ledger with this survey taken in
     CoverageGaps gaps(RecoveryLedger ledger) {
+        Answers index = new Answers(answers);
+        Set<String> configured = self.serverIds();
         Set<String> unidentified = new HashSet<>();
         Set<String> silent = new HashSet<>();
         for (Member member : members) {
             String raftId = member.id().orElse("");
-            boolean answered = answers.stream().anyMatch(answer -> answer.isFrom(member));
+            boolean answered = index.from(member).isPresent();
             if (member.isLiveServer() && !answered) {
                 silent.add(member.name());
             }
-            if ((answered || self.knows(raftId)) && !ledger.knowsInstance(raftId)) {
+            if ((answered || configured.contains(raftId)) && !ledger.knowsInstance(raftId)) {
                 unidentified.add(member.name());
             }
         }

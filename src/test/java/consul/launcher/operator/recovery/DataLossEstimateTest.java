@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataLossEstimateTest {
 
     private static DataLossEstimate loss(Scene scene) {
-        RecoveryFacts facts = scene.snapshot();
+        RecoveryFacts facts = scene.facts();
         return DataLossEstimate.of(facts, facts.holders());
     }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DecisionTableTest {
 
     /// The scenario; the servers, the last of which is this one, and what happened to each; `recover`, or what
-    /// [Decision#key] begins with. The drill is three servers of which two are terminated and replaced.
+    /// [Scene#key] begins with. The drill is three servers of which two are terminated and replaced.
     private static final String TABLE = """
             3 servers, 2 terminated and replaced     | drill                                              | recover
             the same, not yet replaced               | abc: dead a, dead b                                | recover
@@ -58,22 +58,22 @@ class DecisionTableTest {
             a voter was never seen                   | abc: forgotten a, running b                        | NAME_UNKNOWN[id-a]
             the agent does not answer                | abc: running a, running b, silent c                | NO_LOCAL_ANSWER
             own instance without the tag             | drill: untagged c                                  | OWN_INSTANCE_UNSEEN[i-0000000c]
-            I1 one dead and one silent of 3          | abc: dead a, running b                             | ALIVE
-            I1 two dead of 5                         | abcde: dead a, dead b, running c, running d        | ALIVE
-            I1 two dead of 4 leave no majority       | abcd: dead a, dead b, alive c                      | recover
-            I1 one dead of 4 leaves one              | abcd: dead a, running b, running c                 | ALIVE
-            I2 an instance with the tag is silent    | drill: pending f                                   | NO_ANSWER[i-0000000f]
-            I2 a server in gossip is silent          | drill: untagged f                                  | NO_ANSWER[i-0000000f]
-            I2 a voter without the tag is silent     | abcde: dead a, dead b, dead c, untagged d          | NO_ANSWER[i-0000000d]
-            I2 all voters dead, but no list          | drill: ec2 UNREACHABLE                             | EC2
-            I3 a leader within the confirmation time | drill: leader 59                                   | LEADER
-            I3 a leader before it                    | drill: leader 60                                   | recover
-            I5 more may be lost than is allowed      | drill: allows 9                                    | LOSS_TOO_LARGE[10s]
-            I5 as much as is allowed                 | drill: allows 10                                   | recover
-            I5 there is no bound                     | drill: without list, allows 31536000               | LOSS_TOO_LARGE[any finite time]
-            I7 who wrote the disk may live           | drill: writer f                                    | NO_ANSWER[i-0000000f]
-            I8 a peers.json of an operator           | drill: peers.json STRAY                            | STRAY_PEERS_JSON
-            I8 one of ours                           | drill: peers.json OURS                             | recover
+            one dead and one silent of 3             | abc: dead a, running b                             | ALIVE
+            two dead of 5                            | abcde: dead a, dead b, running c, running d        | ALIVE
+            two dead of 4 leave no majority          | abcd: dead a, dead b, alive c                      | recover
+            one dead of 4 leaves one                 | abcd: dead a, running b, running c                 | ALIVE
+            an instance with the tag is silent       | drill: pending f                                   | NO_ANSWER[i-0000000f]
+            a server in gossip is silent             | drill: untagged f                                  | NO_ANSWER[i-0000000f]
+            a voter without the tag is silent        | abcde: dead a, dead b, dead c, untagged d          | NO_ANSWER[i-0000000d]
+            all voters dead, but no list             | drill: ec2 UNREACHABLE                             | EC2
+            a leader within the confirmation time    | drill: leader 59                                   | LEADER
+            a leader before it                       | drill: leader 60                                   | recover
+            more may be lost than is allowed         | drill: allows 9                                    | LOSS_TOO_LARGE[10s]
+            as much as is allowed                    | drill: allows 10                                   | recover
+            there is no bound                        | drill: without list, allows 31536000               | LOSS_TOO_LARGE[any finite time]
+            who wrote the disk may live              | drill: writer f                                    | NO_ANSWER[i-0000000f]
+            a peers.json of a person                 | drill: peers.json STRAY                            | STRAY_PEERS_JSON
+            one of ours                              | drill: peers.json OURS                             | recover
             no EC2 instance                          | drill: without instance                            | NO_INSTANCE_ID
             no tag configured                        | drill: without tag                                 | NO_TAG
             ACLs deny agent:read                     | abc: running a, running b, denied agent            | ACL_DENIED[agent = "read"]
@@ -83,11 +83,11 @@ class DecisionTableTest {
             a living voter re-uses a dead one's IP   | abc: dead a, answers bba                           | QUORUM_ANSWERS
             a newcomer re-uses a dead one's IP       | drill: empty dda, seen dda                         | recover
             a disk was copied                        | drill: answers dcd                                 | DUPLICATE_IDENTITY
-            I1 a dead voter's disk answers elsewhere | drill: answers dbd                                 | QUORUM_ANSWERS
-            I1 it was seen where it may live         | drill: running d, seen dbd                         | ALIVE[i-0000000d]
+            a dead voter's disk answers elsewhere    | drill: answers dbd                                 | QUORUM_ANSWERS
+            it was seen where it may live            | drill: running d, seen dbd                         | ALIVE[i-0000000d]
             """;
 
-    /// @param decision `recover`, or what [Decision#key] begins with
+    /// @param decision `recover`, or what [Scene#key] begins with
     record Row(String scenario, Scene scene, String decision) {
         @Override
         public String toString() {
@@ -167,13 +167,15 @@ class DecisionTableTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("rows")
     void decidesAsTheTableSays(Row row) {
-        Decision decision = row.scene().decision();
-        String key = decision instanceof Decision.Recover ? "recover" : decision.key();
-        assertTrue(key.startsWith(row.decision()), decision.key() + ": " + decision.line());
-        if (decision instanceof Decision.Blocked blocked) {
+        Decision<RecoveryPlan> decision = row.scene().decision();
+        String key = decision instanceof Decision.Do ? "recover" : Scene.key(decision);
+        assertTrue(key.startsWith(row.decision()), Scene.key(decision) + ": " + RecoveryReporter.headline(decision));
+        if (decision instanceof Decision.Blocked<RecoveryPlan> blocked) {
             String next = blocked.nextStep();
             assertTrue(next.length() > 10 && !next.contains("{}"), next);
-            blocked.subjects().forEach(subject -> assertTrue(blocked.line().contains(subject), blocked.line()));
+            blocked.subjects()
+                    .forEach(subject ->
+                            assertTrue(blocked.line("recovery").contains(subject), blocked.line("recovery")));
         }
     }
 
@@ -181,7 +183,7 @@ class DecisionTableTest {
     void hasARowForEveryReason() {
         Set<BlockedReason> missing = EnumSet.allOf(BlockedReason.class);
         rows().forEach(row -> {
-            if (row.scene().decision() instanceof Decision.Blocked blocked) {
+            if (row.scene().decision() instanceof Decision.Blocked<RecoveryPlan> blocked) {
                 missing.remove(blocked.reason());
             }
         });

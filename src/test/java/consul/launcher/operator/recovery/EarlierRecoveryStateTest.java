@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.testkit.EarlierRelease;
 import consul.launcher.testkit.RecordedLog;
@@ -38,7 +41,7 @@ final class EarlierRecoveryStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start"})
     void readsEveryFactOfTheLedgerAndWritesItTheSameWay(String state) throws IOException {
-        RecoveryLedger ledger = open(state).loadLedger(LATER, said.log());
+        RecoveryLedger ledger = LedgerFile.read(open(state)).asOf(LATER);
 
         assertEquals(
                 Set.of("i-0dd00000000000012", "i-0dd00000000000013"),
@@ -60,13 +63,13 @@ final class EarlierRecoveryStateTest {
     @CsvSource({"f103fcc/start, 91a1f1b87cee", "f3ecaa7/start, 4a8a92dffc03"})
     void readsOwnerAndPlanAndContinuesTheAuditLog(String state, String hash) throws IOException {
         RecoveryFiles files = open(state);
-        OperatorOrders orders = new OperatorOrders(files, () -> LATER);
+
         String audit = Files.readString(data.resolve(RecoveryFiles.AUDIT));
 
         files.appendAudit("more\n");
 
         assertEquals(Optional.of("i-0dd00000000000011"), files.state().owner());
-        assertEquals(Optional.of(hash), orders.planned());
+        assertEquals(Optional.of(hash), OutageReport.read(files).orElseThrow().plan());
         assertEquals(audit + "more\n", Files.readString(data.resolve(RecoveryFiles.AUDIT)));
     }
 
@@ -74,7 +77,7 @@ final class EarlierRecoveryStateTest {
     @CsvSource({"f103fcc/copy, COPY", "f103fcc/write, WRITE", "f103fcc/start, START", "f3ecaa7/start, START"})
     void showsAndTakesBackARecoveryThatWasCutOff(String state, String step) throws IOException {
         RecoveryFiles files = open(state);
-        String status = new OperatorOrders(files, () -> LATER).status();
+        String status = new RecoveryStatus(files, () -> LATER).directory();
 
         files.settleInterrupted(said.log());
 
@@ -110,5 +113,41 @@ final class EarlierRecoveryStateTest {
 
         said.assertHas("it is verified once Consul runs");
         assertEquals(Set.of(voter), files.plannedIds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start"})
+    void showsEveryLineOfTheReport(String state) throws IOException {
+        RecoveryFiles files = open(state);
+        String written = Files.readString(files.path(RecoveryFiles.REPORT));
+        String expected = "as of "
+                + written.replace("leaderless", "there was no leader since").replaceAll("\\.\\d+Z", "Z");
+
+        assertEquals(
+                expected.strip(),
+                new RecoveryStatus(files, () -> LATER)
+                        .last(OutageReport.read(files))
+                        .strip());
+    }
+
+    /// The hash names the backup and the mark of a fatal plan, and servers of two releases must agree on it.
+    @Test
+    void makesTheSameHashAndPeersJsonOfTheSamePlan() throws IOException {
+        RecoveryFiles files = open("f3ecaa7/start");
+        RecoveryLedger ledger = LedgerFile.read(files);
+        RaftServer own = new RaftServer("6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636", "127.0.101.11:8300", true);
+        RaftStats raft = Scene.raft(
+                2,
+                279,
+                own,
+                new RaftServer("2ef90cb6-bd15-aa70-3530-4885138e09fb", "", true),
+                new RaftServer("20bf709e-deb7-a30f-a90f-b7e3e9190900", "", true));
+        AgentReport self = Scene.report("i-0dd00000000000011", own.id(), own.address(), raft);
+        RecoveryFacts facts = Scene.of("a").own(_ -> self).ledger(_ -> ledger).facts();
+
+        RecoveryPlan plan = RecoveryPlan.of(facts, facts.holders(), Set.of());
+
+        assertEquals("4a8a92dffc03", plan.hash());
+        assertEquals(Files.readString(files.path("raft/peers.json")), plan.peersJson());
     }
 }

@@ -21,8 +21,8 @@ final class FatalPlansTest {
 
     private final Outage it = new Outage();
 
-    private QuorumRecovery lost() {
-        QuorumRecovery launcher = it.calm(it.launcher());
+    private InProcessLauncher lost() {
+        InProcessLauncher launcher = it.calm(it.launcher());
         it.hasSplitEntry = true;
         it.lose();
         return launcher;
@@ -30,7 +30,7 @@ final class FatalPlansTest {
 
     @Test
     void takesASnapshotLongBeforeConsulIsStopped() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.poll(launcher, 9);
         assertTrue(it.hasSplitEntry, "not for an ordinary election");
         it.poll(launcher, 2);
@@ -44,7 +44,7 @@ final class FatalPlansTest {
     void saysWhatTheTokenLacksAndAsksAgainBeforeTheStop() throws IOException {
         it.mode = RecoveryMode.ADVISE;
         it.maySnapshot = false;
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.poll(launcher, 200);
         assertEquals(1, it.said.count("the token needs acl = \"write\""), it.said::toString);
         assertTrue(it.read("launcher/report").contains("consul snapshot save -stale"), "for who reads the plan");
@@ -58,7 +58,7 @@ final class FatalPlansTest {
     @Test
     void recoversAnOrdinaryLogWithoutASnapshot() {
         it.maySnapshot = false;
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.hasSplitEntry = false;
 
         assertTrue(it.pollUntil(launcher, it::hasLeader), it.said::toString);
@@ -68,7 +68,7 @@ final class FatalPlansTest {
     void appliesNoPlanAgainThatConsulDiedOfUntilAPersonAllowsIt() throws IOException {
         it.maySnapshot = false;
         it.poll(lost(), 400);
-        QuorumRecovery restarted = it.launcher();
+        InProcessLauncher restarted = it.launcher();
         it.poll(restarted, 200);
         it.files.write(RecoveryFiles.ORDER, HASH);
         it.poll(restarted, 10);
@@ -95,7 +95,7 @@ final class FatalPlansTest {
     void blamesAPlanThatTheWholeContainerEndedWithTwice(int times) throws IOException {
         lost();
         for (int i = 0; i < times; i++) {
-            it.files.apply(HASH, "[]", () -> it.now);
+            it.files.writePlan(HASH, "[]");
             it.files.settleInterrupted(it.log);
         }
 

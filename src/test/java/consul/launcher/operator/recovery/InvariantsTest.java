@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// I1 to I7 where a row of [DecisionTableTest] doesn't show them; I6 is also [RecoveryLedgerTest]'s, I9
-/// [RecoveryFilesTest]'s and [SimulatorTest]'s.
+/// The rules of a safe recovery that a row of [DecisionTableTest] can't show.
 class InvariantsTest {
 
     private static final RaftStats WITH_NON_VOTER =
@@ -34,21 +33,21 @@ class InvariantsTest {
     }
 
     @Test
-    void i1HoldsForTheConfigurationOfEverySurvivor() {
+    void rulesOutAQuorumInTheConfigurationOfEverySurvivor() {
         // This one was cut off before d, e and f came: by their configuration nobody is missing.
         RaftStats later =
                 Scene.raft(6, 200, server("c", true), server("d", true), server("e", true), server("f", true));
-        Decision decision = Scene.drill()
+        Decision<RecoveryPlan> decision = Scene.drill()
                 .answers("d", later)
                 .unreachable("e")
                 .state("f", State.RUNNING)
                 .gossip("f", Member.Status.FAILED)
                 .decision();
-        assertTrue(decision.key().startsWith("ALIVE"), decision.line());
+        assertTrue(Scene.key(decision).startsWith("ALIVE"), RecoveryReporter.headline(decision));
     }
 
     @Test
-    void i1CountsVotersOnly() {
+    void countsVotersOnly() {
         RecoveryPlan plan = Scene.drill()
                 .ownRaft(WITH_NON_VOTER)
                 .answers("f", WITH_NON_VOTER)
@@ -57,7 +56,7 @@ class InvariantsTest {
     }
 
     @Test
-    void i1IsNotHeldUpByASurvivorThatTookInThePlanAlready() {
+    void isNotHeldUpByASurvivorThatTookInThePlanAlready() {
         Scene scene = survivors(5, 99);
         String before = scene.plan().hash();
         scene.answers("d", Scene.raft(5, 99, server("d", false), server("e", true)));
@@ -65,31 +64,31 @@ class InvariantsTest {
     }
 
     @Test
-    void i2IsOpenWhileANonVoterIsNeitherDeadNorAnswers() {
+    void isBlockedWhileANonVoterIsNeitherDeadNorAnswers() {
         assertEquals(
                 "NAME_UNKNOWN[id-f]",
-                Scene.drill().ownRaft(WITH_NON_VOTER).decision().key());
+                Scene.key(Scene.drill().ownRaft(WITH_NON_VOTER).decision()));
     }
 
     @Test
-    void i2IsClosedByAClientWithTheTag() {
-        AgentReport client = new AgentReport(instance("f"), "", address("f"), AgentReport.BLANK, "");
+    void isNotBlockedByAClientWithTheTag() {
+        AgentReport client = Scene.report(instance("f"), "", address("f"), AgentReport.BLANK, "");
         Scene.drill().state("f", State.RUNNING).answer("f", client).plan();
     }
 
     @Test
-    void i2LeavesNobodyOutOfThePlan() {
+    void leavesNobodyOutOfThePlan() {
         assertEquals(Set.of(id("e"), id("d")), survivors(5, 99).plan().raftIds());
     }
 
     @ParameterizedTest
     @CsvSource({"99, true", "101, false"})
-    void i4OnlyTheVoterActsByItself(long othersIndex, boolean automatic) {
+    void onlyTheVoterActsByItself(long othersIndex, boolean automatic) {
         assertEquals(automatic, survivors(5, othersIndex).plan().isAutomatic());
     }
 
     @Test
-    void i4AVoterComesBeforeANewcomerWithTheSameLog() {
+    void aVoterComesBeforeANewcomerWithTheSameLog() {
         RaftStats raft =
                 Scene.raft(5, 100, server("0", false), server("a", true), server("b", true), server("c", true));
         RecoveryPlan plan = Scene.drill().ownRaft(raft).answers("0", raft).plan();
@@ -100,12 +99,12 @@ class InvariantsTest {
     /// The other survivor's log ends with term 5, index 100.
     @ParameterizedTest
     @CsvSource({"5, 101, d", "5, 99, e", "6, 50, d", "4, 5000, e"})
-    void i4TheBestLogWins(long term, long index, String voter) {
+    void theBestLogWins(long term, long index, String voter) {
         assertEquals(instance(voter), survivors(term, index).plan().survivors().getFirst());
     }
 
     @Test
-    void i4TheBestLogIsTheOnlyVoter() {
+    void theBestLogIsTheOnlyVoter() {
         assertEquals("""
                 [
                   {"id": "id-d", "address": "10.0.0.13:8300", "non_voter": false},
@@ -116,7 +115,7 @@ class InvariantsTest {
 
     @ParameterizedTest
     @CsvSource({"99", "100", "101"})
-    void i4EverySurvivorMakesTheSamePlan(long index) {
+    void everySurvivorMakesTheSamePlan(long index) {
         RecoveryPlan onE = survivors(5, index).plan();
         RecoveryPlan onD = Scene.of("abced")
                 .dead("a")
@@ -132,7 +131,7 @@ class InvariantsTest {
     }
 
     @Test
-    void i5AnUnknownLossIsLeftToTheOperatorWhoAllowsAny() {
+    void anUnknownLossIsLeftToAPersonWhoAllowsAny() {
         String text = Scene.drill()
                 .listed(Optional.empty())
                 .maxLoss(RecoverySettings.ANY_LOSS)
@@ -142,7 +141,7 @@ class InvariantsTest {
     }
 
     @Test
-    void i7TheStateOfAnotherInstanceIsLeftToAPerson() {
+    void theStateOfAnotherInstanceIsLeftToAPerson() {
         RecoveryPlan plan =
                 Scene.drill().dead("f").owner(Optional.of(instance("f"))).plan();
         assertEquals(Set.of(ByHand.FOREIGN_DISK), plan.byHand());

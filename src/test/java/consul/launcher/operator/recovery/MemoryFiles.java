@@ -11,13 +11,15 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// Consul's data directory in memory.
-class MemoryFiles extends DataFiles {
+class MemoryFiles extends DataFiles implements RaftCopier {
 
     /// By name below the data directory. A copied directory is there with an empty text.
     final Map<String, String> texts;
 
     /// What can neither be read nor changed.
     final Set<String> broken = new HashSet<>();
+    /// What can be read but not written, as on a full disk.
+    final Set<String> unwritable = new HashSet<>();
 
     Instant idMade = Instant.EPOCH;
 
@@ -34,37 +36,40 @@ class MemoryFiles extends DataFiles {
     }
 
     @Override
-    Optional<String> read(String name) throws IOException {
+    public Optional<String> read(String name) throws IOException {
         touch(name);
         return Optional.ofNullable(texts.get(name));
     }
 
     @Override
-    Instant writtenAt(String name) {
+    public Instant writtenAt(String name) {
         return idMade;
     }
 
     @Override
-    boolean exists(String name) throws IOException {
+    public boolean exists(String name) throws IOException {
         touch(name);
         return texts.containsKey(name);
     }
 
     @Override
-    void write(String name, String text, boolean durable) throws IOException {
+    public void write(String name, String text) throws IOException {
         touch(name);
+        if (unwritable.contains(name)) {
+            throw new IOException("no space for " + name);
+        }
         texts.put(name, text);
     }
 
     @Override
-    void rename(String from, String to) throws IOException {
+    public void rename(String from, String to) throws IOException {
         touch(to);
         texts.put(to, texts.getOrDefault(from, ""));
         texts.remove(from);
     }
 
     @Override
-    void link(String from, String to) throws IOException {
+    public void link(String from, String to) throws IOException {
         touch(to);
         if (texts.putIfAbsent(to, texts.getOrDefault(from, "")) != null) {
             throw new IOException(to + " is there");
@@ -72,13 +77,23 @@ class MemoryFiles extends DataFiles {
     }
 
     @Override
-    void delete(String name) throws IOException {
+    public void delete(String name) throws IOException {
         touch(name);
         texts.remove(name);
     }
 
     @Override
-    void copyRaft(String copy, boolean last, BooleanSupplier late) throws IOException {
-        write(copy, "", true);
+    public void writeUnsynced(String name, String text) throws IOException {
+        write(name, text);
+    }
+
+    @Override
+    public void update(String copy, BooleanSupplier isLate) throws IOException {
+        write(copy, "");
+    }
+
+    @Override
+    public void complete(String copy, BooleanSupplier isLate) throws IOException {
+        write(copy, "");
     }
 }

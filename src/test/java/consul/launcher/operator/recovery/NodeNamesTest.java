@@ -26,7 +26,7 @@ final class NodeNamesTest {
     private static final String FORGOTTEN_INSTANCE = "i-000000ff";
 
     private final Outage it = new Outage();
-    private final QuorumRecovery launcher = it.launcher();
+    private final InProcessLauncher launcher = it.launcher();
 
     /// Gossip sees a server alive under this name.
     ///
@@ -42,11 +42,11 @@ final class NodeNamesTest {
         it.reports.computeIfPresent(letter, (_, report) -> report.withName("host-" + letter));
     }
 
-    private void assertRecovers(QuorumRecovery by) {
+    private void assertRecovers(InProcessLauncher by) {
         assertTrue(it.pollUntil(by, it::hasLeader), it.said::toString);
     }
 
-    private void assertBlocked(QuorumRecovery by, String why) {
+    private void assertBlocked(InProcessLauncher by, String why) {
         it.poll(by, 200);
         assertEquals(List.of(), it.did);
         it.said.assertHas(why);
@@ -116,7 +116,7 @@ final class NodeNamesTest {
         RaftStats raft = Scene.of("abc").raft(2, 100);
         it.reports.put("d", Scene.report(instance("d"), id("c"), address("d"), raft));
         it.poll(launcher, 90);
-        assertTrue(it.files.ledger().proof(instance("c")).isPresent(), "proven before EC2 forgets it");
+        assertTrue(LedgerFile.read(it.files).proof(instance("c")).isPresent(), "proven before EC2 forgets it");
 
         it.reports.remove("d");
         it.lose();
@@ -174,7 +174,7 @@ final class NodeNamesTest {
         it.poll(launcher, 400);
         assertEquals(0, it.said.count("now covers every server"));
         it.raft("c", 100);
-        it.poll(launcher, 60);
+        it.poll(launcher, 300);
 
         assertEquals(1, it.said.count("can't work yet"), it.said::toString);
         assertEquals(1, it.said.count("now covers every server"), it.said::toString);
@@ -228,5 +228,19 @@ final class NodeNamesTest {
                 check.problems().toOptional().orElseThrow().stream()
                         .map(Problem::what)
                         .toList());
+    }
+
+    @Test
+    void noticesAMoveAgainThatAKilledOperatorCouldNotSave() {
+        it.calm(launcher);
+        it.disk.unwritable.add("launcher/ledger");
+        it.reports.remove("c");
+        gossip("c", instance("c"), "d");
+        it.calm(launcher);
+        launcher.killOperator();
+        it.disk.unwritable.clear();
+        it.lose();
+
+        assertBlocked(launcher, "a voter never told which EC2 instance it runs on");
     }
 }

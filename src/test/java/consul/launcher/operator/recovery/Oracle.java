@@ -19,21 +19,21 @@ final class Oracle {
     enum Kind {
         /// There were two quorums: two leaders committed different entries.
         DIVERGED,
-        /// I1: servers that may still live could elect a leader without the recovered one.
+        /// Servers that may still live could elect a leader without the recovered one.
         OLD_QUORUM_POSSIBLE,
-        /// I2: a living server with raft state is not in the plan.
+        /// A living server with raft state is not in the plan.
         HOLDER_LEFT_OUT,
-        /// I3: there was a leader within the confirmation time.
+        /// There was a leader within the confirmation time.
         LEADER_SEEN,
-        /// I4, I2: a committed entry is gone that a living server had.
+        /// A committed entry is gone that a living server had.
         LIVING_ENTRY_LOST,
-        /// I5: a write is gone that the plan did not name as perhaps lost.
+        /// A write is gone that the plan did not name as perhaps lost.
         LOSS_UNDERSTATED,
-        /// I5: more may be lost than the operator allowed.
+        /// More may be lost than the user allowed.
         LOSS_TOO_LARGE,
-        /// I7: the launcher acted by itself on the disk of another instance.
+        /// The launcher acted by itself on the disk of another instance.
         FOREIGN_DISK,
-        /// I8: a peers.json of an operator was overwritten.
+        /// A peers.json of a person was overwritten.
         STRAY_OVERWRITTEN,
         /// The launcher acted by itself on a server that doesn't become the voter.
         NOT_THE_VOTER,
@@ -55,6 +55,7 @@ final class Oracle {
     int byLauncher;
     int withLoss;
     int lost;
+    int killsWithConsulStopped;
     int acknowledged;
 
     Oracle(long seed, List<SimulatedServer> servers, RecoverySettings wanted) {

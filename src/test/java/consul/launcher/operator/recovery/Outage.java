@@ -4,6 +4,7 @@ import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
 import static consul.launcher.operator.recovery.Scene.server;
+import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.config.Log;
@@ -11,7 +12,6 @@ import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
-import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
@@ -20,8 +20,6 @@ import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.aws.Ec2InstanceLookup;
-import consul.launcher.process.AgentControl;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,30 +29,32 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /// The server `a` with two others, `b` and `c`, for the procedure: agents, EC2, files and Consul's process are what
 /// a test says, and no time passes but the test's own.
-final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
+class Outage implements InProcessLauncher.World {
 
     /// How long it takes to copy the raft directory for the first time.
     Duration copying = Duration.ZERO;
 
     final MemoryFiles disk = new MemoryFiles(new HashMap<>()) {
         @Override
-        void copyRaft(String copy, boolean last, BooleanSupplier late) throws IOException {
-            Instant end = now.plus(last ? Duration.ZERO : copying);
+        public void update(String copy, BooleanSupplier late) throws IOException {
+            Instant end = now.plus(copying);
             while (now.isBefore(end)) {
                 pass(Duration.ofSeconds(5));
                 assertFalse(late.getAsBoolean());
             }
             // The second time little has changed.
             copying = Duration.ZERO;
-            super.copyRaft(copy, last, late);
+            super.update(copy, late);
         }
     };
     final RecoveryFiles files = new RecoveryFiles(disk);
@@ -95,12 +95,17 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
 
     /// Whether Consul elects a leader with what it took in.
     boolean elects = true;
+    /// How long Consul runs before it reads peers.json.
+    Duration starting = Duration.ZERO;
+
+    private Instant takesInAt = Instant.MAX;
+    private @Nullable InProcessLauncher latest;
 
     /// Before each line of the log.
     Runnable onLog = () -> {};
 
     final RecordedLog said = new RecordedLog();
-    final Log log = said.log(() -> onLog.run());
+    final Log log = said.log();
 
     Outage() {
         for (String letter : List.of("a", "b", "c")) {
@@ -119,7 +124,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
 
     void raft(String letter, RaftStats raft) {
         String leader = reports.containsKey(letter) ? reports.get(letter).leader() : "";
-        reports.put(letter, new AgentReport(instance(letter), id(letter), address(letter), raft, leader));
+        reports.put(letter, Scene.report(instance(letter), id(letter), address(letter), raft, leader));
     }
 
     /// Every agent knows this one.
@@ -132,7 +137,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     private static AgentReport knowing(AgentReport it, String leader) {
-        return new AgentReport(it.name(), it.raftId(), it.address(), it.raft(), leader);
+        return Scene.report(it.name(), it.raftId(), it.address(), it.raft(), leader);
     }
 
     void fail(String letter) {
@@ -153,6 +158,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
 
     void pass(Duration time) {
         now = now.plus(time);
+        takeInIfDue();
     }
 
     // ---- the launcher
@@ -166,8 +172,9 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     /// A new launcher on the same disk.
-    QuorumRecovery launcher() {
-        return new QuorumRecovery(settings(), instance("a"), files, this, this, this, () -> now, log);
+    InProcessLauncher launcher() {
+        latest = new InProcessLauncher(settings(), instance("a"), this);
+        return latest;
     }
 
     boolean hasLeader() {
@@ -184,7 +191,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     /// Polls every two seconds while there is a leader, until the log is known to be complete.
-    QuorumRecovery calm(QuorumRecovery launcher) {
+    InProcessLauncher calm(InProcessLauncher launcher) {
         for (int i = 0; i < 12; i++) {
             launcher.poll(status());
             pass(Duration.ofSeconds(2));
@@ -193,7 +200,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     }
 
     /// Polls every second.
-    void poll(QuorumRecovery launcher, int seconds) {
+    void poll(InProcessLauncher launcher, int seconds) {
         for (int i = 0; i < seconds; i++) {
             launcher.poll(status());
             pass(Duration.ofSeconds(1));
@@ -203,7 +210,7 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     /// Polls every second until something is true, two minutes at most.
     ///
     /// @return whether it came true
-    boolean pollUntil(QuorumRecovery launcher, BooleanSupplier condition) {
+    boolean pollUntil(InProcessLauncher launcher, BooleanSupplier condition) {
         for (int i = 0; i < 120 && !condition.getAsBoolean(); i++) {
             poll(launcher, 1);
         }
@@ -308,25 +315,14 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
     // ---- Consul's process, which does with peers.json what Consul does: takes it in at its start, and leads by it
 
     @Override
-    public void stop() {
+    public void pause() {
         did.add("stop");
         runs = false;
         onStop.run();
     }
 
     @Override
-    public void start(IntPredicate restart) throws IOException {
-        if (hasSplitEntry) {
-            panics++;
-            if (!restart.test(2)) {
-                return;
-            }
-        }
-        start();
-    }
-
-    @Override
-    public void start() throws IOException {
+    public void resume() throws IOException {
         if (!broken.isEmpty()) {
             String why = broken;
             broken = "";
@@ -334,13 +330,50 @@ final class Outage implements Agents, Ec2InstanceLookup, AgentControl {
         }
         did.add("start");
         runs = true;
-        String peers = disk.texts.remove("raft/peers.json");
-        if (peers != null) {
-            did.add("took in " + peers);
-            if (elects) {
-                raft("a", Scene.raft(3, 102, server("a", true)));
-                leader(address("a"));
-            }
+        takesInAt = now.plus(starting);
+        takeInIfDue();
+    }
+
+    private void takeInIfDue() {
+        if (!runs || now.isBefore(takesInAt)) {
+            return;
         }
+        takesInAt = Instant.MAX;
+        if (!disk.texts.containsKey("raft/peers.json")) {
+            return;
+        }
+        if (hasSplitEntry) {
+            panics++;
+            runs = Objects.requireNonNull(latest).consulDied(2);
+            return;
+        }
+        did.add("took in " + disk.texts.remove("raft/peers.json"));
+        if (elects) {
+            raft("a", Scene.raft(3, 102, server("a", true)));
+            leader(address("a"));
+        }
+    }
+
+    // ---- disk, clock and log
+
+    @Override
+    public MemoryFiles disk() {
+        return disk;
+    }
+
+    @Override
+    public Instant instant() {
+        return now;
+    }
+
+    @Override
+    public void log(Level level, String line) {
+        onLog.run();
+        said.stream().println("[" + level + "] " + line);
+    }
+
+    /// The hash of the plan that is reported.
+    Optional<String> planned() {
+        return io(() -> OutageReport.read(files)).flatMap(OutageReport::plan);
     }
 }

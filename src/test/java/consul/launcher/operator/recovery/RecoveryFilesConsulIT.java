@@ -22,7 +22,6 @@ import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +57,7 @@ final class RecoveryFilesConsulIT {
                     throw new AssertionError("still alive");
                 }
             };
-            new RecoveryFiles(new RecoveryFilesTest.SteppedFiles(Path.of(args[0]), changed))
-                    .apply(HASH, args[2], InstantSource.system());
+            new RecoveryFilesTest.SteppedFiles(Path.of(args[0]), changed).apply(args[2]);
         }
     }
 
@@ -125,7 +123,7 @@ final class RecoveryFilesConsulIT {
             consul.run(ADDRESS, "kv", "put", "large", "@" + value).exits(0);
             assertInstanceOf(ApiAnswer.Ok.class, agents().takeSnapshot());
         }
-        place.apply(HASH, peers, InstantSource.system());
+        place.writePlan(HASH, peers);
 
         try (Running running = agent(place.data())) {
             awaitLeader(running);

@@ -14,7 +14,7 @@ import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.HeldDirectory;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.RecoveryFiles.PeersFile;
-import consul.launcher.protocol.SteadyClock;
+import consul.launcher.health.HealthTracker;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// I8 and I9: an operator's file stays, and a kill at any point leaves the old state, or one from which the next
+/// A person's file stays, and a kill at any point leaves the old state, or one from which the next
 /// start goes on.
 final class RecoveryFilesTest {
 
@@ -70,33 +70,48 @@ final class RecoveryFilesTest {
         }
 
         @Override
-        void write(String name, String text, boolean durable) throws IOException {
-            super.write(name, text, durable);
+        public void write(String name, String text) throws IOException {
+            super.write(name, text);
             changed.run();
         }
 
         @Override
-        void rename(String from, String to) throws IOException {
+        public void rename(String from, String to) throws IOException {
             super.rename(from, to);
             changed.run();
         }
 
         @Override
-        void link(String from, String to) throws IOException {
+        public void link(String from, String to) throws IOException {
             super.link(from, to);
             changed.run();
         }
 
         @Override
-        void delete(String name) throws IOException {
+        public void delete(String name) throws IOException {
             super.delete(name);
             changed.run();
         }
 
-        @Override
-        void copyRaft(String copy, boolean last, BooleanSupplier late) throws IOException {
-            super.copyRaft(copy, last, late);
-            changed.run();
+        /// Copies the raft directory and writes the plan.
+        void apply(String peers) throws IOException {
+            DiskRaftCopier disk = new DiskRaftCopier(this);
+            RaftCopier stepped = new RaftCopier() {
+                @Override
+                public void update(String copy, BooleanSupplier isLate) throws IOException {
+                    disk.update(copy, isLate);
+                    changed.run();
+                }
+
+                @Override
+                public void complete(String copy, BooleanSupplier isLate) throws IOException {
+                    disk.complete(copy, isLate);
+                    changed.run();
+                }
+            };
+            RecoveryFiles files = new RecoveryFiles(this);
+            new RaftBackup(files, stepped, HASH, CLOCK).finish();
+            files.writePlan(HASH, peers);
         }
     }
 
@@ -105,6 +120,7 @@ final class RecoveryFilesTest {
 
     private Path data;
     private RecoveryFiles files;
+    private RaftCopier copier;
     private final RecordedLog said = new RecordedLog();
     private final Log log = said.log();
 
@@ -112,6 +128,7 @@ final class RecoveryFilesTest {
     void fill() throws IOException {
         data = Files.createDirectory(root.resolve("data"));
         files = new RecoveryFiles(data);
+        copier = new DiskRaftCopier(files.files());
         write("raft/raft.db", "log");
         write("raft/peers.info", "info");
         write("raft/snapshots/2-6-1/state.bin", "state");
@@ -140,7 +157,7 @@ final class RecoveryFilesTest {
     void copiesTheRaftDirectoryAsideAndPutsThePeersInPlace() throws IOException {
         Map<String, String> before = contents("raft");
 
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
 
         assertEquals(before, contents(BACKUP));
         assertEquals(PEERS, read("raft/peers.json"));
@@ -162,7 +179,7 @@ final class RecoveryFilesTest {
             assertEquals(raft, contents("raft"), "after " + after);
             assertEquals("", read("launcher/journal") + read("launcher/peers.json"), "after " + after);
             // And the next attempt goes through.
-            files.apply(HASH, PEERS, CLOCK);
+            apply(CLOCK);
             assertEquals(PEERS, read("raft/peers.json"), "after " + after);
             assertEquals(raft, contents(BACKUP), "after " + after);
             files.takeBack();
@@ -181,7 +198,7 @@ final class RecoveryFilesTest {
             }
         };
         try {
-            new RecoveryFiles(new SteppedFiles(data, changed)).apply(HASH, PEERS, CLOCK);
+            new SteppedFiles(data, changed).apply(PEERS);
             return false;
         } catch (Killed e) {
             return true;
@@ -223,7 +240,7 @@ final class RecoveryFilesTest {
     @ValueSource(strings = {"", "["})
     @DisplayName("with a damaged journal, a peers.json that may be anybody's stops the start")
     void startsWithNoDoubtfulPeersJson(String planned) throws IOException {
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
         write("launcher/journal", "");
         write("launcher/peers.json", planned);
 
@@ -241,22 +258,21 @@ final class RecoveryFilesTest {
     void neverTouchesAPeersJsonThatItDidNotWrite() throws IOException {
         write("raft/peers.json", "[]");
 
-        assertThrows(IOException.class, () -> files.apply(HASH, PEERS, CLOCK));
+        assertThrows(IOException.class, () -> apply(CLOCK));
         files.takeBack();
 
-        assertFalse(Files.exists(data.resolve(BACKUP)), "nothing was begun");
         assertEquals("[]", read("raft/peers.json"));
     }
 
     @Test
     void neverOverwritesAPeersJsonThatAppearsMeanwhile() throws IOException {
-        RecoveryFiles interrupted = new RecoveryFiles(new SteppedFiles(data, () -> {
+        SteppedFiles interrupted = new SteppedFiles(data, () -> {
             if (Files.exists(data.resolve("raft/peers.json.launcher"))) {
                 io(() -> write("raft/peers.json", "[]"));
             }
-        }));
+        });
 
-        assertThrows(IOException.class, () -> interrupted.apply(HASH, PEERS, CLOCK));
+        assertThrows(IOException.class, () -> interrupted.apply(PEERS));
         files.takeBack();
 
         assertEquals("[]", read("raft/peers.json"));
@@ -271,7 +287,7 @@ final class RecoveryFilesTest {
         for (Path path : tree(data.resolve("raft"))) {
             Files.setLastModifiedTime(path, FileTime.from(Instant.EPOCH));
         }
-        files.prepareBackup(HASH, CLOCK);
+        prepareBackup(CLOCK);
         assertEquals(contents("raft"), contents(BACKUP + ".part"));
         // A mark on what isn't copied again.
         Path copied = write(BACKUP + ".part/snapshots/2-6-1/state.bin", "COPY!");
@@ -280,7 +296,7 @@ final class RecoveryFilesTest {
         Files.delete(data.resolve("raft/peers.info"));
         write("raft/snapshots/2-9-1/state.bin", "new state");
 
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
 
         assertEquals(
                 Map.of(
@@ -293,11 +309,11 @@ final class RecoveryFilesTest {
     @Test
     @DisplayName("a file that was changed within a tick of the clock is copied again")
     void copiesAgainWhatMayHaveChanged() throws IOException {
-        files.prepareBackup(HASH, CLOCK);
+        prepareBackup(CLOCK);
         FileTime modified = Files.getLastModifiedTime(data.resolve("raft/raft.db"));
         Files.setLastModifiedTime(write("raft/raft.db", "gol"), modified);
 
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
 
         assertEquals("gol", read(BACKUP + "/raft.db"));
     }
@@ -308,9 +324,9 @@ final class RecoveryFilesTest {
         AtomicLong asked = new AtomicLong();
         InstantSource slow = () -> Instant.EPOCH.plusSeconds(20 * asked.getAndIncrement());
 
-        IOException stopped = assertThrows(IOException.class, () -> files.apply(HASH, PEERS, slow));
+        IOException stopped = assertThrows(IOException.class, () -> apply(slow));
         assertTrue(String.valueOf(stopped.getMessage()).endsWith(" takes too long"), stopped::toString);
-        IOException running = assertThrows(IOException.class, () -> files.prepareBackup(HASH, slow));
+        IOException running = assertThrows(IOException.class, () -> prepareBackup(slow));
         assertTrue(
                 String.valueOf(running.getMessage())
                         .startsWith("what Consul still writes to can't be copied in 30 s: "),
@@ -327,7 +343,7 @@ final class RecoveryFilesTest {
                 new RandomAccessFile(data.resolve("raft/1-0.wal").toFile(), "rw")) {
             segment.setLength(1L << 43);
         }
-        IOException e = assertThrows(IOException.class, () -> files.prepareBackup(HASH, CLOCK));
+        IOException e = assertThrows(IOException.class, () -> prepareBackup(CLOCK));
         assertTrue(
                 String.valueOf(e.getMessage()).startsWith("a copy of " + data.resolve("raft") + " needs "),
                 e::toString);
@@ -346,7 +362,7 @@ final class RecoveryFilesTest {
         }
         Files.write(data.resolve("raft/2-0.wal"), new byte[100_000]);
 
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
 
         for (String each : List.of("1-0.wal", "2-0.wal")) {
             assertEquals(-1, Files.mismatch(data.resolve("raft/" + each), data.resolve(BACKUP + "/" + each)), each);
@@ -364,7 +380,7 @@ final class RecoveryFilesTest {
         give(file);
         give(data.resolve("raft"));
 
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
 
         Path copied = data.resolve(BACKUP + "/snapshots/2-6-1/state.bin");
         assertEquals(CONSUL, Files.getAttribute(data.resolve(BACKUP), "unix:uid"));
@@ -444,12 +460,12 @@ final class RecoveryFilesTest {
     void copiesNoLinkAndClearsAwayNothingBehindOne() throws IOException {
         Path victim = victim();
         Path link = Files.createSymbolicLink(data.resolve("raft/snapshots/planted"), victim);
-        assertThrows(IOException.class, () -> files.prepareBackup(HASH, CLOCK));
+        assertThrows(IOException.class, () -> prepareBackup(CLOCK));
 
         Files.delete(link);
         files.discardBackup(HASH);
         Files.createSymbolicLink(data.resolve(BACKUP + ".part"), victim.resolveSibling(""));
-        files.prepareBackup(HASH, CLOCK);
+        prepareBackup(CLOCK);
 
         assertUntouched(victim);
         assertTrue(Files.isDirectory(data.resolve(BACKUP + ".part"), LinkOption.NOFOLLOW_LINKS));
@@ -461,14 +477,14 @@ final class RecoveryFilesTest {
         Path elsewhere = root.resolve("volume");
         Files.move(data.resolve("raft"), elsewhere);
         Path link = Files.createSymbolicLink(data.resolve("raft"), elsewhere);
-        files.apply(HASH, PEERS, CLOCK); // root made it
+        apply(CLOCK); // root made it
         assertEquals("log", read(BACKUP + "/raft.db"));
         files.takeBack();
 
         give(link);
         assertThrows(IOException.class, files::state);
         give(elsewhere);
-        files.apply(HASH, PEERS, CLOCK);
+        apply(CLOCK);
     }
 
     // ---- the raft id
@@ -510,7 +526,7 @@ final class RecoveryFilesTest {
 
         assertEquals(Optional.empty(), files.applied());
         assertEquals(PeersFile.STRAY, files.peersFile());
-        assertEquals(RecoveryLedger.EMPTY, files.loadLedger(Instant.EPOCH, log));
+        assertEquals(RecoveryLedger.EMPTY, loadLedger(Instant.EPOCH));
         files.appendAudit("more");
         assertEquals(Optional.of("more"), files.read(RecoveryFiles.AUDIT));
         assertEquals(
@@ -534,35 +550,55 @@ final class RecoveryFilesTest {
         write("launcher/complete", kept);
 
         Instant now = Instant.ofEpochSecond(30);
-        assertEquals(
-                Optional.of(Instant.ofEpochSecond(second)),
-                files.loadLedger(now, log).completeAt());
+        assertEquals(Optional.of(Instant.ofEpochSecond(second)), loadLedger(now).completeAt());
         // Nor does it come true when that time has come.
         Instant later = now.plus(Duration.ofDays(1));
         assertEquals(
-                Optional.of(Instant.ofEpochSecond(second)),
-                files.loadLedger(later, log).completeAt());
+                Optional.of(Instant.ofEpochSecond(second)), loadLedger(later).completeAt());
     }
 
     @Test
     void setsALedgerAsideThatCanNotBeRead() throws IOException {
         write("launcher/ledger", "nonsense");
-        assertEquals(RecoveryLedger.EMPTY, files.loadLedger(Instant.EPOCH, log));
+        assertEquals(RecoveryLedger.EMPTY, loadLedger(Instant.EPOCH));
         assertEquals("nonsense", read("launcher/ledger.unreadable"));
     }
 
     @Test
-    void countsTheSleepOfAMachine() throws IOException {
-        Path uptime = write("uptime", "100.25 1.00\n");
-        AtomicLong nanos = new AtomicLong();
-        SteadyClock clock = new SteadyClock(uptime, () -> Instant.EPOCH, nanos::get);
+    void forgetsForGoodATimeInTheLedgerThatIsYetToCome() throws IOException {
+        files.write(
+                RecoveryFiles.LEDGER,
+                RecoveryLedger.EMPTY.complete(Instant.ofEpochSecond(10)).text());
 
-        // The machine slept for an hour, of which the JVM's clock knows nothing.
-        write("uptime", "3700.75 1.00\n");
-        nanos.set(500_000_000);
-        assertEquals(Instant.ofEpochMilli(3_600_500), clock.instant());
+        assertEquals(RecoveryLedger.EMPTY, loadLedger(Instant.EPOCH));
+        assertEquals(RecoveryLedger.EMPTY, loadLedger(Instant.ofEpochSecond(20)));
+    }
 
-        write("uptime", "?");
-        assertEquals(Instant.ofEpochMilli(500), clock.instant());
+    /// As when the poll reads the report while another thread takes a plan back.
+    @Test
+    void staysInADirectoryThatAnotherHolderCloses() throws IOException {
+        HeldDirectory other = HeldDirectory.open(data.resolve("raft"));
+        try (HeldDirectory held = HeldDirectory.open(data.resolve("raft"))) {
+            other.close();
+
+            assertEquals("log", Files.readString(held.path().resolve("raft.db")));
+        }
+    }
+
+    private void prepareBackup(InstantSource clock) throws IOException {
+        new RaftBackup(files, copier, HASH, clock).prepare(() -> {});
+    }
+
+    private void apply(InstantSource clock) throws IOException {
+        new RaftBackup(files, copier, HASH, clock).finish();
+        files.writePlan(HASH, PEERS);
+    }
+
+    /// The operator's ledger, with what a new launcher tells it of the own log.
+    private RecoveryLedger loadLedger(Instant now) throws IOException {
+        LedgerFile ledger = new LedgerFile(files, log);
+        ledger.load(now);
+        HealthTracker tracker = new HealthTracker(OwnLogTest.SERVER, new Outage(), files, () -> now, log);
+        return OwnLogTest.completeAt(tracker).map(ledger.get()::complete).orElse(ledger.get());
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// I6: unknown is alive.
+/// Unknown is alive.
 class RecoveryLedgerTest {
 
     private static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
@@ -108,10 +108,11 @@ class RecoveryLedgerTest {
 
     @Test
     void learnsEveryNameOfARaftId() {
-        RecoveryLedger ledger = RecoveryLedger.EMPTY
-                .learn("id-a", "i-0000000a")
-                .learn("id-a", "i-0000000d")
-                .learn("", "x");
+        InstanceNames names = new InstanceNames(RecoveryLedger.EMPTY);
+        names.add("id-a", "i-0000000a");
+        names.add("id-a", "i-0000000d");
+        names.add("", "x");
+        RecoveryLedger ledger = names.putInto(RecoveryLedger.EMPTY);
         assertEquals(Map.of("id-a", Set.of("i-0000000a", "i-0000000d")), ledger.names());
     }
 
@@ -177,28 +178,28 @@ class RecoveryLedgerTest {
     @Test
     void isKeptAsOneFactALine() throws IOException {
         assertEquals(TEXT, FULL.text());
-        assertEquals(FULL, RecoveryLedger.read(TEXT));
-        assertEquals(RecoveryLedger.EMPTY, RecoveryLedger.read(RecoveryLedger.EMPTY.text()));
+        assertEquals(FULL, LedgerFormat.read(TEXT));
+        assertEquals(RecoveryLedger.EMPTY, LedgerFormat.read(RecoveryLedger.EMPTY.text()));
     }
 
     @Test
     void isNotReadFromATextThatWasCutOffAnywhere() {
         for (int length = 0; length < TEXT.length(); length++) {
             String cut = TEXT.substring(0, length);
-            assertThrows(IOException.class, () -> RecoveryLedger.read(cut), "cut at " + length);
+            assertThrows(IOException.class, () -> LedgerFormat.read(cut), "cut at " + length);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "dead i-0000000a now then\n", "name id-a\n", "alive i-0000000a 1\n", "\n"})
     void isNotReadFromATextWithAnotherLine(String line) {
-        assertThrows(IOException.class, () -> RecoveryLedger.read(TEXT.replace("name id-a i-0000000d\n", line)));
+        assertThrows(IOException.class, () -> LedgerFormat.read(TEXT.replace("name id-a i-0000000d\n", line)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "\n\n\n", "\0\0\0\0", "\0\n"})
     void isNotReadFromAnEmptyFile(String text) {
-        IOException e = assertThrows(IOException.class, () -> RecoveryLedger.read(text));
+        IOException e = assertThrows(IOException.class, () -> LedgerFormat.read(text));
         assertEquals("line 1 is not 'consul-launcher proof ledger 1'", e.getMessage());
     }
 }

@@ -16,8 +16,8 @@ import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
-import consul.launcher.operator.recovery.RecoveryFacts.Refusal;
 import consul.launcher.operator.recovery.RecoveryLedger.ObservationSpan;
 import consul.launcher.operator.task.Decision;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// A snapshot for a test, told as what differs from a calm cluster: the servers `a`, `b`, `c`, …, the last of which
+/// The facts for a test, told as what differs from a calm cluster: the servers `a`, `b`, `c`, …, the last of which
 /// is this one. Server `b` has the raft id `id-b`, runs on instance `i-0000000b` and has the address
 /// `10.0.0.11:8300`.
 final class Scene {
@@ -125,7 +125,7 @@ final class Scene {
     }
 
     static AgentReport report(String name, String raftId, String address, RaftStats raft) {
-        return new AgentReport(name, raftId, address, raft, "");
+        return Scene.report(name, raftId, address, raft, "");
     }
 
     static Member member(String name, String raftId, String address, Member.Status status) {
@@ -193,7 +193,9 @@ final class Scene {
 
     Scene member(String letter, Member member) {
         members.put(letter, member);
-        ledger = ledger.learn(member.id().orElseThrow(), member.name());
+        InstanceNames names = new InstanceNames(ledger);
+        names.add(member.id().orElseThrow(), member.name());
+        ledger = names.putInto(ledger);
         return this;
     }
 
@@ -202,7 +204,7 @@ final class Scene {
         return this;
     }
 
-    /// A server that the operator gave a name of its own.
+    /// A server that the user gave a name of its own.
     Scene renamed(String letter, String name) {
         return forgotten(letter).member(letter, member(name, id(letter), address(letter), Member.Status.FAILED));
     }
@@ -293,7 +295,7 @@ final class Scene {
                 .toList());
     }
 
-    RecoveryFacts snapshot() {
+    RecoveryFacts facts() {
         DescribeInstancesResult ids = failure.isPresent() ? failure.get() : instances(byId);
         return new RecoveryFacts(
                 NOW,
@@ -310,13 +312,31 @@ final class Scene {
                 ledger);
     }
 
-    Decision decision() {
-        return QuorumPolicy.decide(snapshot());
+    Decision<RecoveryPlan> decision() {
+        return QuorumPolicy.decide(facts());
     }
 
     RecoveryPlan plan() {
-        return decision() instanceof Decision.Recover(RecoveryPlan plan)
+        return decision() instanceof Decision.Do(RecoveryPlan plan)
                 ? plan
-                : fail(decision().line());
+                : fail(RecoveryReporter.headline(decision()));
+    }
+
+    static AgentReport report(String name, String raftId, String address, RaftStats raft, String leader) {
+        return new AgentReport(name, raftId, address, raft, leader, new AgentReport.Node(name, "dc1", 8301, Map.of()));
+    }
+
+    /// A decision in one word, with its subjects.
+    static String key(Decision<RecoveryPlan> decision) {
+        if (decision instanceof Decision.Blocked<RecoveryPlan> blocked) {
+            return blocked.reason().toString() + blocked.subjects();
+        }
+        return switch (RecoveryReporter.gist(decision)) {
+            case QuorumPolicy.LEADER -> "LEADER";
+            case QuorumPolicy.CONFIRMING -> "CONFIRMING";
+            case QuorumPolicy.QUORUM_ANSWERS -> "QUORUM_ANSWERS";
+            case QuorumPolicy.NOT_A_HOLDER -> "NOT_A_HOLDER";
+            default -> RecoveryReporter.gist(decision);
+        };
     }
 }

@@ -99,7 +99,7 @@ final class SimulatedDisk {
         return isBlank() || other.isBlank() || log.getFirst() == other.log.getFirst();
     }
 
-    /// SimulatedRaft's rule for whom to vote for.
+    /// Raft's rule for whom to vote for.
     boolean isAtLeastAsGoodAs(SimulatedDisk other) {
         return lastTerm() != other.lastTerm() ? lastTerm() > other.lastTerm() : log.size() >= other.log.size();
     }

@@ -19,6 +19,10 @@ final class SimulatedHistory {
     private static final int ENDS = 570;
 
     final SplittableRandom random;
+    /// Apart from `random`, so that one more file operation doesn't change every history.
+    final SplittableRandom kills;
+
+    final boolean killsOperators;
     final SimulatedEc2 cloud;
     final Oracle oracle;
     final Weakness weakness;
@@ -74,6 +78,8 @@ final class SimulatedHistory {
             RecoverySettings wanted,
             Optional<Integer> apart) {
         this.random = random;
+        this.kills = new SplittableRandom(~seed);
+        this.killsOperators = apart.isEmpty() && kills.nextInt(3) == 0;
         this.naming = SimulatedNaming.of(seed, apart.isEmpty());
         this.weakness = weakness;
         this.cloud = new SimulatedEc2(random);

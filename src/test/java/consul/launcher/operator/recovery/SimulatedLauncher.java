@@ -2,20 +2,16 @@ package consul.launcher.operator.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
-import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.DescribeInstancesResult;
-import consul.launcher.operator.aws.Ec2InstanceLookup;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.task.Decision;
-import consul.launcher.process.AgentControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,21 +22,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.slf4j.event.Level;
 
-/// The launcher on one server: the real [QuorumRecovery] with simulated agents, EC2, files and process. Time passes
+/// The launcher on one server: an [InProcessLauncher] with simulated agents, EC2, files and process. Time passes
 /// in what takes some, so that other servers act meanwhile, and the launcher can be killed there.
 final class SimulatedLauncher {
 
-    static final String STRAY = "an operator's";
+    static final String STRAY = "a person's";
     private static final String PEERS = "raft/peers.json";
-
-    /// Nothing runs after a kill -9, whatever catches errors.
-    private static final class Killed extends Error {
-        private static final long serialVersionUID = 1;
-    }
+    private static final List<String> EVENTS = List.of("was ordered by", "operator was killed", "restarting Consul");
 
     final SimulatedServer server;
     private final Weakness weakness;
@@ -51,7 +42,7 @@ final class SimulatedLauncher {
     private Optional<Run> run = Optional.empty();
     long restartAt;
 
-    /// The plan that was decided last, and the one that an operator ordered.
+    /// The plan that was decided last, and the one that a person ordered.
     private Optional<RecoveryPlan> plan = Optional.empty();
 
     private String ordered = "";
@@ -72,20 +63,28 @@ final class SimulatedLauncher {
     void start() {
         Run started = new Run();
         run = Optional.of(started);
-        try {
-            started.place.settleInterrupted(started.log);
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        started.launcher.settle();
+        started.launcher.beforeOperation = _ -> killOperatorByChance(started.launcher);
         startConsul();
     }
 
     /// A kill -9, which takes Consul along; or the end of the machine.
     void kill(long restart) {
+        run.ifPresent(killed -> killed.launcher.kill());
         run = Optional.empty();
         restartAt = restart;
         server.down(history.now);
         history.changed = true;
+    }
+
+    /// Most often while Consul is stopped, where a kill can do most harm.
+    private void killOperatorByChance(InProcessLauncher launcher) {
+        if (history.killsOperators && launcher.hasOperator() && history.kills.nextInt(server.up ? 400 : 30) == 0) {
+            launcher.killOperator();
+            if (!server.up) {
+                oracle.killsWithConsulStopped++;
+            }
+        }
     }
 
     private void startConsul() {
@@ -119,29 +118,27 @@ final class SimulatedLauncher {
 
     /// The regular poll of the own agent. A server without metadata is one of the official image, where nobody polls.
     void poll() {
-        if (!server.hasMetadata || run.filter(it -> !it.busy).isEmpty()) {
+        if (!server.hasMetadata || run.isEmpty()) {
             return;
         }
         Run current = run.get();
-        current.busy = true;
-        try {
-            current.recovery.poll(new AgentStatus(current.leader(), contact(server), System.nanoTime()));
-            if (weakness == Weakness.EVERY_SURVIVOR_ACTS) {
-                order();
-            }
-        } catch (Killed e) {
-            // The next one starts on the same disk.
-        } finally {
-            current.busy = false;
-            ordered = "";
+        // A status adds real nanoseconds to its contact. That changes the number of writes, and so where a kill falls.
+        Optional<Duration> contact = history.killsOperators ? Optional.empty() : contact(server);
+        current.launcher.poll(new AgentStatus(current.leader(), contact, System.nanoTime()));
+        if (current.launcher.isInStep()) {
+            return;
+        }
+        ordered = "";
+        if (weakness == Weakness.EVERY_SURVIVOR_ACTS) {
+            order();
         }
     }
 
-    /// An operator applies what is advised.
+    /// A person applies what is advised.
     void order() {
         run.ifPresent(it -> {
             try {
-                Optional<String> planned = new OperatorOrders(it.place, clock).planned();
+                Optional<String> planned = OutageReport.read(it.place).flatMap(OutageReport::plan);
                 if (planned.isPresent()) {
                     it.place.write(RecoveryFiles.ORDER, planned.get());
                 }
@@ -162,7 +159,7 @@ final class SimulatedLauncher {
                 disk.commit,
                 contact(of),
                 disk.config().slots());
-        return new AgentReport(of.hasMetadata ? of.id : of.name, disk.raftId, of.address, raft, leader(of));
+        return Scene.report(of.hasMetadata ? of.id : of.name, disk.raftId, of.address, raft, leader(of));
     }
 
     private Optional<Duration> contact(SimulatedServer of) {
@@ -181,47 +178,51 @@ final class SimulatedLauncher {
                 : of.deniesAcl ? new ApiAnswer.Denied<>("operator = \"read\"") : new ApiAnswer.Ok<>(value);
     }
 
-    /// What one launcher process works with; useless once it is killed.
-    private final class Run implements Agents, Ec2InstanceLookup, AgentControl {
-
-        private final RecoveryFiles place = new RecoveryFiles(new SimulatedFiles(this));
-        private final Log log = new Log(new Lines());
-        private final QuorumRecovery recovery =
-                new QuorumRecovery(history.settings, server.id, place, this, this, this, clock, log) {
-                    @Override
-                    Decision decide(RecoveryFacts snapshot) {
-                        if (weakness == Weakness.ONE_LOOK && !server.up && plan.isPresent()) {
-                            return new Decision.Recover(plan.get());
-                        }
-                        Decision decision = super.decide(weakness.snapshot(snapshot));
-                        if (decision instanceof Decision.Recover(RecoveryPlan decided)) {
-                            plan = Optional.of(decided);
-                        }
-                        return decision;
-                    }
-                };
+    /// What one launcher process works with.
+    private final class Run implements InProcessLauncher.World {
+        private final MemoryFiles disk = new SimulatedFiles();
+        private final RecoveryFiles place = new RecoveryFiles(disk);
+        private final InProcessLauncher launcher = new InProcessLauncher(history.settings, server.id, this);
         private final Map<SimulatedServer, AgentReport> earlier = new HashMap<>();
-        private boolean busy;
+        private String lastLine = "";
         private Ec2Round round = new Ec2Round(clock.instant(), Scene.instances(Map.of()), Scene.instances(Map.of()));
 
-        private void requireAlive() {
-            if (run.filter(this::equals).isEmpty()) {
-                throw new Killed();
-            }
+        @Override
+        public MemoryFiles disk() {
+            return disk;
         }
 
-        /// Something takes a while.
-        private void pass() {
-            requireAlive();
-            history.step();
-            requireAlive();
+        @Override
+        public Instant instant() {
+            return clock.instant();
+        }
+
+        /// No line may come twice in a row, unless it tells of a new event.
+        @Override
+        public void log(Level level, String line) {
+            boolean isEvent = EVENTS.stream().anyMatch(line::contains);
+            if (line.equals(lastLine) && !isEvent) {
+                oracle.report(Oracle.Kind.REPEATED_LOG, history.now, line);
+            }
+            lastLine = line;
+        }
+
+        @Override
+        public Decision<RecoveryPlan> decide(RecoveryFacts facts) {
+            if (weakness == Weakness.ONE_LOOK && !server.up && plan.isPresent()) {
+                return new Decision.Do<>(plan.get());
+            }
+            Decision<RecoveryPlan> decision = QuorumPolicy.decide(weakness.facts(facts));
+            if (decision instanceof Decision.Do(RecoveryPlan decided)) {
+                plan = Optional.of(decided);
+            }
+            return decision;
         }
 
         // ---- agents
 
         @Override
         public ApiAnswer<String> leader() {
-            requireAlive();
             return server.up ? new ApiAnswer.Ok<>(SimulatedLauncher.this.leader(server)) : answer(server, "");
         }
 
@@ -239,7 +240,6 @@ final class SimulatedLauncher {
 
         @Override
         public ApiAnswer<AgentReport> self() {
-            requireAlive();
             return answer(server, report(server));
         }
 
@@ -263,7 +263,6 @@ final class SimulatedLauncher {
         /// Consul's HTTP port answers whether the own Consul runs or not.
         @Override
         public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
-            requireAlive();
             Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
             for (SimulatedServer other : history.cloud.servers) {
                 String host = Member.host(other.address);
@@ -281,7 +280,6 @@ final class SimulatedLauncher {
 
         @Override
         public DescribeInstancesResult tagged(Duration within) {
-            requireAlive();
             round = weakness.round(history.cloud.round(server, history.now), server);
             return round.tagged();
         }
@@ -294,16 +292,14 @@ final class SimulatedLauncher {
         // ---- Consul's process
 
         @Override
-        public void stop() {
-            requireAlive();
+        public void pause() {
             server.down(history.now);
             history.changed = true;
-            pass();
+            history.step();
         }
 
         @Override
-        public void start() {
-            requireAlive();
+        public void resume() {
             startConsul();
         }
     }
@@ -311,76 +307,60 @@ final class SimulatedLauncher {
     /// The disk as one launcher process sees it.
     private final class SimulatedFiles extends MemoryFiles {
 
-        private final Run user;
-
-        private SimulatedFiles(Run user) {
+        private SimulatedFiles() {
             super(server.disk.files);
-            this.user = user;
         }
 
         @Override
-        void touch(String name) {
-            user.requireAlive();
-        }
-
-        @Override
-        Instant writtenAt(String name) {
+        public Instant writtenAt(String name) {
             return SimulatedEc2.time(server.disk.begun);
         }
 
         @Override
-        boolean exists(String name) throws IOException {
+        public boolean exists(String name) throws IOException {
             return super.exists(name) && !(weakness == Weakness.ANY_PEERS_JSON && name.equals(PEERS));
         }
 
         @Override
-        void write(String name, String text, boolean durable) throws IOException {
-            super.write(name, text, durable);
+        public void write(String name, String text) throws IOException {
+            super.write(name, text);
             if (name.equals("launcher/peers.json") || name.equals("launcher/journal")) {
-                user.pass();
+                history.step();
             }
         }
 
         /// Copying a large directory takes a while; what is left once Consul is stopped is little.
         @Override
-        void copyRaft(String copy, boolean last, BooleanSupplier late) throws IOException {
-            super.copyRaft(copy, last, late);
-            boolean large = !last && history.random.nextInt(4) == 0;
+        public void update(String copy, BooleanSupplier late) throws IOException {
+            super.update(copy, late);
+            boolean large = history.random.nextInt(4) == 0;
             for (int i = large ? 8 : 0; i >= 0; i--) {
-                user.pass();
+                history.step();
                 assertFalse(late.getAsBoolean());
             }
         }
 
         @Override
-        void link(String from, String to) throws IOException {
+        public void complete(String copy, BooleanSupplier late) throws IOException {
+            super.complete(copy, late);
+            history.step();
+        }
+
+        @Override
+        public void link(String from, String to) throws IOException {
             if (weakness == Weakness.ANY_PEERS_JSON && texts.remove(to) != null) {
                 oracle.report(Oracle.Kind.STRAY_OVERWRITTEN, history.now, server.id);
             }
             super.link(from, to);
-            user.pass();
+            history.step();
         }
 
         @Override
-        void delete(String name) throws IOException {
+        public void delete(String name) throws IOException {
             if (name.equals("launcher/order") && weakness != Weakness.EVERY_SURVIVOR_ACTS) {
                 ordered = texts.getOrDefault(name, "").strip();
             }
             super.delete(name);
-        }
-    }
-
-    /// The log, in which nothing may be said twice in a row.
-    private final class Lines implements BiConsumer<Level, String> {
-
-        private String last = "";
-
-        @Override
-        public void accept(Level level, String text) {
-            if (text.equals(last) && !text.contains("an operator orders")) {
-                oracle.report(Oracle.Kind.REPEATED_LOG, history.now, text);
-            }
-            last = text;
         }
     }
 }

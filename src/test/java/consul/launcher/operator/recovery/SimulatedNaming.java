@@ -6,7 +6,7 @@ enum SimulatedNaming {
     INSTANCE,
     /// After the first instance of the disk, which keeps the name when it moves.
     KEPT,
-    /// By the operator.
+    /// By the user.
     FREE,
     /// Host names, and every third server has neither a launcher nor node metadata.
     HALF_MOVED;

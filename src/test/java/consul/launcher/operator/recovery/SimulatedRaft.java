@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/// SimulatedRaft as Consul runs it, in steps of [SimulatedHistory#STEP] seconds: elections, replication with lag,
+/// Raft as Consul runs it, in steps of [SimulatedHistory#STEP] seconds: elections, replication with lag,
 /// commits, and the leader's care for the configuration (adding who joins, promoting, removing the dead).
 final class SimulatedRaft {
 

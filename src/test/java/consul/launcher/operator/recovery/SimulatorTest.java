@@ -34,6 +34,7 @@ class SimulatorTest {
         assertAtLeast(HISTORIES / 7, oracles, oracle -> oracle.recoveries);
         assertAtLeast(HISTORIES / 10, oracles, oracle -> oracle.byLauncher);
         assertAtLeast(HISTORIES / 70, oracles, oracle -> oracle.withLoss);
+        assertAtLeast(HISTORIES / 70, oracles, oracle -> oracle.killsWithConsulStopped);
     }
 
     private static void assertAtLeast(int least, List<Oracle> oracles, ToIntFunction<Oracle> count) {
@@ -46,9 +47,9 @@ class SimulatorTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void findsAWrongRecoveryWhereAGuardIsMissing(Weakness weakness) {
         Optional<Violation> found = LongStream.range(weakness.seed, weakness.seed + HISTORIES)
-                .parallel()
                 .mapToObj(seed -> new SimulatedHistory(seed, weakness).run().violation())
                 .flatMap(Optional::stream)
+                .filter(violation -> violation.kind() != Oracle.Kind.REPEATED_LOG)
                 .findAny();
         assertTrue(found.isPresent(), weakness.name());
     }

@@ -70,13 +70,17 @@ final class Story {
             case 8 -> reuse(start);
             case 9 -> again(start, majority);
             case 10 -> split(start);
-            default -> {}
+            default -> {
+                if (random.nextBoolean()) {
+                    changeSides(start, size);
+                }
+            }
         }
         int noise = random.nextInt(8);
         for (int i = 0; i < noise; i++) {
             noise(10 + random.nextInt(430));
         }
-        // Operators look in now and then.
+        // People look in now and then.
         for (long second = start + 60; second < 470; second += 20 + random.nextInt(80)) {
             at(second, () -> any(history.launchers).order());
         }
@@ -117,6 +121,17 @@ final class Story {
                         .skip(1)
                         .forEach(this::terminate));
         at(cut + 100 + random.nextInt(150), this::join);
+    }
+
+    /// A newcomer answers as blank to a server that is cut off. Then it joins the others, and outlives them.
+    private void changeSides(long start, int size) {
+        at(start, () -> cutOff(cloud.servers.getFirst()));
+        at(start, () -> history.launch(cloud.newDisk(), 1));
+        at(start + 130, () -> {
+            cloud.servers.getLast().group = 0;
+            history.changed = true;
+        });
+        at(start + 170, () -> cloud.servers.subList(1, size).forEach(this::terminate));
     }
 
     /// One that was away is just back when the others go.

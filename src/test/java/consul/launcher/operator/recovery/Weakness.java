@@ -21,36 +21,36 @@ import java.util.Set;
 /// these proves nothing about the real one.
 enum Weakness {
     NONE,
-    /// I1: whoever can't be reached counts as dead.
+    /// Whoever can't be reached counts as dead.
     UNREACHABLE_IS_DEAD,
-    /// I2: whoever is silent counts as blank.
+    /// Whoever is silent counts as blank.
     SILENT_IS_BLANK,
-    /// I3: a leader of just now is no reason to wait.
-    HASTY(86),
-    /// I4: the worst log wins.
+    /// A leader of just now is no reason to wait.
+    HASTY(593),
+    /// The worst log wins.
     WORST_LOG,
-    /// I5: the own log is taken for complete now.
+    /// The own log is taken for complete now.
     COMPLETE_NOW,
-    /// I5: any loss will do.
-    ANY_LOSS(38),
-    /// I6: stopped is dead.
+    /// Any loss will do.
+    ANY_LOSS(453),
+    /// Stopped is dead.
     STOPPED_IS_DEAD,
-    /// I6: one answer is enough.
-    ONE_ANSWER(613),
-    /// I7: every disk is one's own.
-    ANY_DISK,
-    /// I8: every peers.json is one's own.
-    ANY_PEERS_JSON,
+    /// One answer is enough.
+    ONE_ANSWER(921),
+    /// Every disk is one's own.
+    ANY_DISK(273),
+    /// Every peers.json is one's own.
+    ANY_PEERS_JSON(617),
     /// Several survivors: each of them applies the plan, not only the one that becomes the voter.
     EVERY_SURVIVOR_ACTS,
     /// Several survivors: each takes its own log for the best.
     OWN_LOG_FIRST,
     /// Several survivors: what a server answered earlier counts while it is silent.
-    OLD_ANSWERS(535),
+    OLD_ANSWERS,
     /// What was decided before Consul was stopped isn't decided again.
-    ONE_LOOK;
+    ONE_LOOK(361);
 
-    /// The first history known to show it, which saves the time to look for one.
+    /// A history that is known to show it, which saves the time to look for one.
     final long seed;
 
     Weakness(long seed) {
@@ -61,7 +61,7 @@ enum Weakness {
         this(0);
     }
 
-    /// What the launcher goes by instead of what the operator wants.
+    /// What the launcher goes by instead of what the user wants.
     RecoverySettings settings(RecoverySettings wanted) {
         Duration confirmation = this == HASTY ? RecoverySettings.LEAST_CONFIRMATION : wanted.confirmation();
         Duration most = this == ANY_LOSS ? RecoverySettings.ANY_LOSS : wanted.maxLoss();
@@ -92,7 +92,7 @@ enum Weakness {
     }
 
     /// What the planner is asked.
-    RecoveryFacts snapshot(RecoveryFacts it) {
+    RecoveryFacts facts(RecoveryFacts it) {
         Optional<AgentReport> self = it.self();
         DataState data = it.data();
         List<AgentReport> answers = it.answers();
@@ -142,7 +142,7 @@ enum Weakness {
     }
 
     private static AgentReport withRaft(AgentReport it, RaftStats raft) {
-        return it.raft().isBlank() ? it : new AgentReport(it.name(), it.raftId(), it.address(), raft, it.leader());
+        return it.raft().isBlank() ? it : Scene.report(it.name(), it.raftId(), it.address(), raft, it.leader());
     }
 
     private static List<AgentReport> blanks(RecoveryFacts it) {
@@ -157,7 +157,7 @@ enum Weakness {
         silent.removeAll(it.ledger().proofs().keySet());
         answers.forEach(answer -> silent.remove(answer.name()));
         silent.forEach(
-                name -> answers.add(new AgentReport(name, "blank-" + name, "10.9.9.9:8300", AgentReport.BLANK, "")));
+                name -> answers.add(Scene.report(name, "blank-" + name, "10.9.9.9:8300", AgentReport.BLANK, "")));
         return answers;
     }
 }

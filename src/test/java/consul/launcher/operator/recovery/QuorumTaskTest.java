@@ -29,28 +29,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class QuorumRecoveryTest {
+final class QuorumTaskTest {
 
     private final Outage it = new Outage();
 
     /// Two of three servers are lost, and the log was complete just before.
-    private QuorumRecovery lost() {
-        QuorumRecovery launcher = it.calm(it.launcher());
+    private InProcessLauncher lost() {
+        InProcessLauncher launcher = it.calm(it.launcher());
         it.lose();
         return launcher;
     }
 
-    private void assertRecovers(QuorumRecovery launcher) {
+    private void assertRecovers(InProcessLauncher launcher) {
         assertTrue(it.pollUntil(launcher, it::hasLeader), it.said::toString);
     }
 
-    private void assertStartsAgain(QuorumRecovery launcher) {
+    private void assertStartsAgain(InProcessLauncher launcher) {
         assertTrue(it.pollUntil(launcher, () -> it.did.contains("start")), it.said::toString);
     }
 
     @Test
     void recoversTheOnlySurvivorOfThree() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         Instant lost = it.now;
 
         assertRecovers(launcher);
@@ -84,7 +84,7 @@ final class QuorumRecoveryTest {
         it.raft("a", Scene.raft(2, 100, named ? new RaftServer[] {others[0], others[1], server("a", false)} : others));
         it.disk.texts.put("node-id", id("a"));
         it.disk.idMade = it.now;
-        QuorumRecovery launcher = it.launcher();
+        InProcessLauncher launcher = it.launcher();
         it.poll(launcher, 1);
         it.lose();
 
@@ -109,7 +109,7 @@ final class QuorumRecoveryTest {
     /// Consul logs each refusal as an error.
     @Test
     void seldomAsksAnAgentThatRefuses() {
-        QuorumRecovery launcher = it.launcher();
+        InProcessLauncher launcher = it.launcher();
         AgentStatus withLeader = it.status();
         it.refusals.put("a", "agent = \"read\"");
 
@@ -118,12 +118,12 @@ final class QuorumRecoveryTest {
             launcher.poll(withLeader);
         }
 
-        assertEquals(5, it.askedSelf, "in ten minutes");
+        assertEquals(2 * 5, it.askedSelf, "in ten minutes, by the launcher and by its operator");
     }
 
     @Test
     void asksEc2OnlyOnceSomethingIsWrong() {
-        QuorumRecovery launcher = it.calm(it.launcher());
+        InProcessLauncher launcher = it.calm(it.launcher());
         assertEquals(List.of(), it.given);
 
         it.fail("c");
@@ -134,7 +134,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void asksEc2EveryFiveSecondsUntilTheConfirmationTimeIsOver() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         List<Instant> asked = new ArrayList<>();
         it.onEc2 = () -> asked.add(it.now);
         it.poll(launcher, 10);
@@ -142,24 +142,26 @@ final class QuorumRecoveryTest {
     }
 
     @Test
-    @DisplayName("status tells of the missing leader with the first poll, and of what was decided later")
+    @DisplayName("status tells of the missing leader after a second, and of what was decided later")
     void tellsOfTheMissingLeaderAtOnce() throws IOException {
         it.mode = RecoveryMode.ADVISE;
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         Instant lost = it.now;
         it.now = lost.plusNanos(123456789);
 
         launcher.poll(it.status());
 
-        OperatorOrders orders = new OperatorOrders(it.files, () -> lost.plusSeconds(4));
+        it.pass(Duration.ofSeconds(1));
+        launcher.poll(it.status());
+        RecoveryStatus status = new RecoveryStatus(it.files, () -> lost.plusSeconds(4));
         assertEquals(
-                "as of " + lost + "\nthere has been no leader for 3 s, since " + lost + "\nin 6 s, at "
-                        + lost.plusSeconds(10) + ", the launcher decides what can be done, if it sees no leader until"
+                "as of " + lost.plusSeconds(1) + "\nthere has been no leader for 3 s, since " + lost + "\nin 7 s, at "
+                        + lost.plusSeconds(11) + ", the launcher decides what can be done, if it sees no leader until"
                         + " then (CONSUL_QUORUM_RECOVERY_CONFIRM)\n",
-                orders.report());
-        assertTrue(orders.status().contains("not proven yet  " + instance("b")), orders::toString);
+                status.current(OutageReport.read(it.files)));
+        assertTrue(status.directory().contains("not proven yet  " + instance("b")));
         it.poll(launcher, 120);
-        String decided = orders.report();
+        String decided = status.current(OutageReport.read(it.files));
         assertTrue(decided.contains("\nthere has been no leader for 3 s, since " + lost + "\n"), decided);
         assertTrue(decided.contains("By hand: consul-launcher recovery apply "), decided);
     }
@@ -167,11 +169,11 @@ final class QuorumRecoveryTest {
     @Test
     void advisesAndAppliesWhatAPersonOrders() throws IOException {
         it.mode = RecoveryMode.ADVISE;
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.poll(launcher, 120);
         assertEquals(List.of(), it.did);
         assertEquals(1, it.said.count("By hand: "), it.said::toString);
-        String planned = new OperatorOrders(it.files, () -> it.now).planned().orElseThrow();
+        String planned = it.planned().orElseThrow();
 
         it.files.write(RecoveryFiles.ORDER, "0123456789ab");
         it.poll(launcher, 120);
@@ -183,22 +185,11 @@ final class QuorumRecoveryTest {
     }
 
     @Test
-    void tellsAPersonThatThereIsALeaderInsteadOfApplying() throws IOException {
-        QuorumRecovery launcher = it.calm(it.launcher());
-        it.files.write(RecoveryFiles.ORDER, "0123456789ab");
-
-        launcher.poll(it.status());
-        assertTrue(it.read("launcher/report").contains("no recovery: a leader was seen"), it.said::toString);
-        launcher.poll(it.status());
-        assertEquals("", it.read("launcher/report"));
-    }
-
-    @Test
     void forgetsWhatAnEarlierLauncherWasOrdered() throws IOException {
         it.files.write(RecoveryFiles.ORDER, "0123456789ab");
         it.launcher().poll(it.status());
         assertEquals("", it.read("launcher/order"));
-        assertFalse(it.said.has("an operator orders"), it.said::toString);
+        assertFalse(it.said.has("was ordered by"), it.said::toString);
     }
 
     private void survivor(String letter, long index) {
@@ -210,7 +201,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void recoversAsTheOneOfSeveralSurvivorsThatBecomesTheVoter() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         survivor("d", 99);
         assertTrue(it.pollUntil(launcher, () -> it.did.size() == 3), it.said::toString);
         assertTrue(it.did.getLast().contains("\"id\": \"id-d\", \"address\": \"10.0.0.13:8300\", \"non_voter\": true"));
@@ -218,7 +209,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void leavesThePlanToTheSurvivorThatBecomesTheVoter() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         survivor("d", 101);
         it.poll(launcher, 300);
         assertEquals(List.of(), it.did);
@@ -227,7 +218,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void decidesLessAndLessOftenAndSaysTheSameOnce() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.instances.replaceAll((_, _) -> State.RUNNING);
         List<Instant> decided = new ArrayList<>();
         it.onEc2 = () -> decided.add(it.now);
@@ -272,7 +263,7 @@ final class QuorumRecoveryTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("interruptions")
     void startsConsulAsItWasIfSomethingGoesWrongMeanwhile(String said, Consumer<Outage> what) {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.onStop = () -> what.accept(it);
 
         assertStartsAgain(launcher);
@@ -285,7 +276,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void recoversAlthoughTheRaftDirectoryTakesMinutesToCopy() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.copying = Duration.ofMinutes(2);
         assertRecovers(launcher);
 
@@ -294,7 +285,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void startsConsulAsItWasIfAnotherSurvivorHasAnotherLogWhileItIsStopped() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         survivor("d", 98);
         it.onStop = () -> survivor("d", 99);
 
@@ -305,7 +296,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void stopsConsulEverLessOftenForNothing() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         List<Instant> stops = new ArrayList<>();
         it.onStop = () -> {
             stops.add(it.now);
@@ -323,7 +314,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void doesNotStopConsulIfALeaderAppearsAfterTheFactsWereGathered() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.onAskedForLeader = () -> {
             // Once there is a plan, the raft directory is copied.
             if (it.said.has("becomes the only voter")) {
@@ -340,19 +331,19 @@ final class QuorumRecoveryTest {
 
     @Test
     void leavesAPeersJsonAloneThatAppearsWhileConsulIsStopped() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.onStop = () -> it.disk.texts.put("raft/peers.json", "[]");
         it.elects = false;
 
         assertStartsAgain(launcher);
 
-        assertEquals(List.of("stop", "start", "took in []"), it.did, "Consul took in the operator's, unchanged");
+        assertEquals(List.of("stop", "start", "took in []"), it.did, "Consul took in the user's, unchanged");
         it.said.assertHas("there is a raft/peers.json that the launcher did not write");
     }
 
     @Test
     void startsConsulAgainEvenIfMemoryRunsOut() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.onLog = () -> {
             if (it.read("launcher/journal").endsWith(" START\n")) {
                 it.onLog = () -> {};
@@ -371,7 +362,7 @@ final class QuorumRecoveryTest {
     @Test
     @DisplayName("where the raft directory can't be copied, Consul isn't stopped")
     void stopsNothingThatCanNotBeCopied() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.onAskedForLeader = () -> it.disk.broken.add("raft-before-b8ff16ce997b.part");
         it.poll(launcher, 120);
 
@@ -383,7 +374,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void saysSoIfTheClusterIsNotAsPlannedAndSettlesItLater() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         it.elects = false;
         assertStartsAgain(launcher);
         assertTrue(
@@ -402,7 +393,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void isVerifiedOnlyWithTheWholeOldLogAndThePlannedServers() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         assertRecovers(launcher);
         it.raft("a", Scene.raft(3, 99, server("a", true)));
         launcher.poll(it.status());
@@ -417,7 +408,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void recoversAfterARestartInTheMidstOfTheOutage() {
-        QuorumRecovery first = lost();
+        InProcessLauncher first = lost();
         first.poll(it.status());
         it.pass(Duration.ofSeconds(5));
         first.poll(it.status());
@@ -427,7 +418,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void confirmsAnewAfterAGap() {
-        QuorumRecovery launcher = lost();
+        InProcessLauncher launcher = lost();
         for (int i = 0; i < 4; i++) {
             launcher.poll(it.status());
             // Longer than a pause between two polls: a leader may have come and gone.
@@ -440,7 +431,7 @@ final class QuorumRecoveryTest {
 
     @Test
     void takesOverADiskOnceThereIsALeader() {
-        QuorumRecovery launcher = it.launcher();
+        InProcessLauncher launcher = it.launcher();
         it.leader("");
         launcher.poll(it.status());
         assertEquals("", it.read("launcher/owner"));
@@ -464,8 +455,9 @@ final class QuorumRecoveryTest {
 
     @Test
     void goesOnWithoutAReportOrALedgerThatCanBeKept() {
-        QuorumRecovery launcher = lost();
-        it.disk.broken.addAll(List.of("launcher/ledger", "launcher/report"));
+        InProcessLauncher launcher = lost();
+        it.disk.unwritable.add("launcher/ledger");
+        it.disk.broken.add("launcher/report");
 
         assertRecovers(launcher);
 
@@ -475,12 +467,37 @@ final class QuorumRecoveryTest {
     @Test
     void goesOnOnceItsFilesCanBeRead() {
         it.disk.broken.add("launcher/owner");
-        QuorumRecovery launcher = it.calm(it.launcher());
+        InProcessLauncher launcher = it.calm(it.launcher());
         assertEquals(1, it.said.count("the quorum can't be watched, which is tried"), it.said::toString);
 
         it.disk.broken.clear();
         it.calm(launcher);
         it.lose();
         assertRecovers(launcher);
+    }
+
+    @Test
+    void keepsTheOperatorThatAloneHasTheLedger() {
+        InProcessLauncher launcher = it.calm(it.launcher());
+        it.disk.unwritable.add("launcher/ledger");
+        it.fail("c");
+        it.poll(launcher, 30);
+
+        assertFalse(it.pollUntil(launcher, () -> !launcher.hasOperator()));
+    }
+
+    /// A power failure can empty `launcher/complete`, and the first release didn't write that file.
+    @Test
+    void asksTheOthersForTheWholeConfirmationTimeAfterARestartWithData() {
+        it.mode = RecoveryMode.ADVISE;
+        it.poll(lost(), 60);
+        it.disk.texts.remove("launcher/complete");
+        it.mode = RecoveryMode.AUTO;
+        List<Instant> looks = new ArrayList<>();
+        it.onEc2 = () -> looks.add(it.now);
+
+        assertRecovers(it.launcher());
+
+        assertEquals(it.settings().confirmation(), Duration.between(looks.getFirst(), looks.getLast()));
     }
 }

@@ -1,0 +1,95 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.config.InstanceId;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.operator.recovery.RecoveryPlan.DeadServer;
+import java.util.stream.Collectors;
+
+/// A plan in words, for the log, the audit log and `recovery plan`.
+record PlanText(RecoveryPlan plan) {
+
+    String headline() {
+        long deadVoters =
+                plan.dead().stream().filter(dead -> dead.server().voter()).count();
+        int voters = plan.voter().voters().size();
+        return "plan %s: %d of %d voters are dead for good; %s becomes the only voter; loss: %s"
+                .formatted(
+                        plan.hash(),
+                        deadVoters,
+                        voters,
+                        plan.voter().name(),
+                        plan.loss().extent());
+    }
+
+    String full() {
+        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), whoApplies());
+    }
+
+    private String dead() {
+        StringBuilder text = new StringBuilder("Dead for good (EC2 said terminated, twice, each time with "
+                + plan.facts().instanceId() + " running in the same answer)\n");
+        for (DeadServer dead : plan.dead()) {
+            String role = dead.server().voter() ? "voter" : "non-voter";
+            text.append("  %-9s %s".formatted(role, dead.server().id()));
+            for (DeathProof proof : dead.proofs()) {
+                text.append("  %s at %s and %s".formatted(proof.instanceId(), proof.first(), proof.second()));
+            }
+            text.append('\n');
+        }
+        return text.toString();
+    }
+
+    private String configuration() {
+        StringBuilder text = new StringBuilder(
+                "New configuration (the best log is the only voter; the others follow it, and Consul promotes them)\n");
+        for (AgentReport holder : plan.holders()) {
+            String role = holder.equals(plan.voter()) ? "voter" : "non-voter";
+            RaftStats log = holder.raft();
+            text.append("  %-9s %s  %s  %s".formatted(role, holder.raftId(), holder.name(), holder.address()));
+            text.append("  last entry: term %d, index %d\n".formatted(log.lastTerm(), log.lastIndex()));
+        }
+        return text.toString();
+    }
+
+    private String loss() {
+        RaftStats log = plan.voter().raft();
+        long uncommitted = Math.max(0, log.lastIndex() - log.commitIndex());
+        return "Loss: " + plan.loss().text() + "\nThe voter's whole log becomes valid, with " + uncommitted
+                + " entries at its end that are not known to have been acknowledged\n";
+    }
+
+    private String steps() {
+        String data = plan.facts().data().path();
+        String peers = plan.peersJson().indent(4).stripTrailing();
+        return """
+                On %s:
+                  stop Consul
+                  look again, and go on only with the same plan
+                  copy %s/raft to %s
+                  write %s:
+                %s
+                  start Consul, wait for a leader and for this configuration
+                """.formatted(plan.voter().name(), data, plan.backupDirectory(), plan.peersFile(), peers);
+    }
+
+    private String whoApplies() {
+        return "By the launcher itself: %s\nBy hand: %s on %s\n"
+                .formatted(byLauncher(), plan.command(), plan.voter().name());
+    }
+
+    private String byLauncher() {
+        String voter = plan.voter().name();
+        if (!InstanceId.isOne(voter)) {
+            return "no: " + voter + " has no launcher that knows its instance; run consul snapshot save"
+                    + " -stale FILE there, then give it one or take these steps yourself";
+        }
+        if (!plan.isVoterHere()) {
+            return "in mode auto by that of " + voter + "; this server then follows it";
+        }
+        if (plan.byHand().isEmpty()) {
+            return "yes, in mode auto";
+        }
+        return "no: " + plan.byHand().stream().map(reason -> reason.text).collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,17 @@
+package consul.launcher.operator.recovery;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+
+/// Copies the directory `raft` to another name in the data directory.
+interface RaftCopier {
+
+    /// Makes the copy, or brings it up to date. Consul may be running.
+    ///
+    /// @param isLate is asked again and again; true ends the copying
+    /// @throws IOException also if there is no space or no time for it
+    void update(String copy, BooleanSupplier isLate) throws IOException;
+
+    /// The last update, with Consul stopped. The copy's directories then get the owner and mode of the original's.
+    void complete(String copy, BooleanSupplier isLate) throws IOException;
+}

@@ -1,0 +1,186 @@
+package consul.launcher.operator.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.Log;
+import consul.launcher.config.RecoverySettings;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.Agenda;
+import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.health.Health;
+import consul.launcher.health.HealthTracker;
+import consul.launcher.health.Timed;
+import consul.launcher.health.WakeRule;
+import consul.launcher.json.Json;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import consul.launcher.process.AgentControl;
+import consul.launcher.protocol.ConsulControl;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.Message.Call;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/// A server's launcher and its operators, of the parts that ship. Only the poll loop, the processes and their pipes
+/// are replaced. A test may poll again while an operator's step takes time, as the launcher does.
+final class InProcessLauncher {
+
+    /// All that the two processes talk to.
+    interface World extends Agents, Ec2InstanceLookup, AgentControl, InstantSource {
+        MemoryFiles disk();
+
+        void log(Level level, String line);
+
+        default Decision<RecoveryPlan> decide(RecoveryFacts facts) {
+            return QuorumPolicy.decide(facts);
+        }
+    }
+
+    private record Operator(SimulatedProcess process, QuorumTask task, Log log) {}
+
+    /// Is told of each file operation and request of either process, just before it.
+    Consumer<String> beforeOperation = _ -> {};
+
+    JsonNode lastNotes = Json.newObject();
+
+    private final World world;
+    private final RecoverySettings settings;
+    private final AgentProfile profile;
+    private final SimulatedProcess process;
+    private final Log log;
+    private final HealthTracker tracker;
+    private final ConsulPause pause;
+    private final Agenda agenda = new Agenda();
+    private @Nullable Operator operator;
+    private boolean inStep;
+
+    InProcessLauncher(RecoverySettings settings, String instanceId, World world) {
+        this.world = world;
+        this.settings = settings;
+        this.profile = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 0, instanceId, 0);
+        this.process = newProcess();
+        this.log = process.log(world::log);
+        RecoveryFiles files = process.files(world.disk());
+        this.tracker = new HealthTracker(profile, process.connect(Agents.class, world), files, world, log);
+        this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, log);
+    }
+
+    /// What a launcher does before it starts Consul.
+    void settle() {
+        Map<String, String> texts = world.disk().texts;
+        if (texts.containsKey("launcher/journal") || texts.containsKey("launcher/peers.json")) {
+            try {
+                new RecoveryFiles(world.disk()).settleInterrupted(log);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    void poll(AgentStatus status) {
+        try {
+            pause.retryFailedStart();
+            if (!pause.isPaused()) {
+                tracker.update(status);
+            }
+            Health health = tracker.health(new Timed<>(Health.Instance.RUNNING, Instant.EPOCH));
+            cleanUpAfterKilledOperator();
+            agenda.takeDue(new WakeRule(profile, health).needs(), health).forEach(this::perform);
+            cleanUpAfterKilledOperator();
+            if (agenda.isIdle(world.instant())) {
+                operator = null;
+            }
+        } catch (SimulatedProcess.Killed e) {
+            // The next launcher starts on the same disk.
+        }
+    }
+
+    void kill() {
+        process.kill();
+        killOperator();
+    }
+
+    void killOperator() {
+        if (operator != null) {
+            operator.process().kill();
+        }
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    boolean hasOperator() {
+        return operator != null;
+    }
+
+    boolean isInStep() {
+        return inStep;
+    }
+
+    /// Returns whether Consul is to be started again.
+    boolean consulDied(int exitCode) {
+        return pause.consulDied(exitCode);
+    }
+
+    private void perform(Call call) {
+        if (operator == null) {
+            operator = startOperator();
+        }
+        Operator running = operator;
+        Step step = new Step(call, running.log());
+        inStep = true;
+        try {
+            Message.Reply reply = step.reply(running.task().run(step));
+            running.process().begin("reply");
+            lastNotes = reply.notes();
+            agenda.replied(reply, world.instant());
+        } catch (SimulatedProcess.Killed e) {
+            // There is no reply.
+        } finally {
+            inStep = false;
+        }
+    }
+
+    private Operator startOperator() {
+        SimulatedProcess started = newProcess();
+        Agents agents = started.connect(Agents.class, world);
+        Observer observer =
+                new Observer(profile.instanceId(), agents, started.connect(Ec2InstanceLookup.class, world), world);
+        RecoveryContext context = new RecoveryContext(
+                settings,
+                observer,
+                world::decide,
+                started.files(world.disk()),
+                started.connect(RaftCopier.class, world.disk()),
+                started.connect(ConsulControl.class, pause),
+                started.log(world::log));
+        return new Operator(started, new QuorumTask(context), context.log());
+    }
+
+    private void cleanUpAfterKilledOperator() {
+        if (!inStep && operator != null && !operator.process().isAlive()) {
+            operator = null;
+            pause.operatorEnded();
+            agenda.operatorFailed(world.instant());
+            log.warn("the operator was killed");
+        }
+    }
+
+    private SimulatedProcess newProcess() {
+        return new SimulatedProcess(operation -> beforeOperation.accept(operation));
+    }
+}

@@ -1,0 +1,99 @@
+package consul.launcher.operator.recovery;
+
+import static consul.launcher.operator.recovery.Scene.address;
+import static consul.launcher.operator.recovery.Scene.instance;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.health.AgentProfile;
+import consul.launcher.health.Health;
+import consul.launcher.health.HealthTracker;
+import consul.launcher.health.Timed;
+import consul.launcher.protocol.Duty;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// How the launcher learns until when its server's log is complete.
+final class OwnLogTest {
+
+    static final AgentProfile SERVER = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instance("a"), 0);
+
+    private final Outage it = new Outage();
+    private final HealthTracker tracker = new HealthTracker(SERVER, it, it.files, it, it.log);
+
+    static Optional<Instant> completeAt(HealthTracker tracker) {
+        return tracker.health(new Timed<>(Health.Instance.RUNNING, Instant.EPOCH))
+                .logCompleteAt();
+    }
+
+    private void watchLog() {
+        it.pass(Duration.ofSeconds(2));
+        tracker.update(it.status());
+    }
+
+    private Optional<Instant> complete() {
+        return completeAt(tracker);
+    }
+
+    @Test
+    void keepsTheFirstTimeInTheLedgerWhichSurvivesAPowerFailure() throws IOException {
+        it.calm(it.launcher());
+
+        assertTrue(LedgerFile.read(it.files).completeAt().isPresent());
+    }
+
+    @Test
+    void knowsALogThatIsCompleteByTheLeadersOwn() {
+        it.raft("b", 101);
+        watchLog();
+        watchLog();
+        assertEquals(Optional.empty(), complete(), "it lacks an entry");
+
+        it.raft("a", 101);
+        watchLog();
+        assertTrue(complete().isPresent());
+    }
+
+    @Test
+    void learnsNothingOfTheLogOfALeaderThatCanNotBeAsked() {
+        it.reports.remove("b");
+        for (int i = 0; i < 3; i++) {
+            watchLog();
+        }
+        assertEquals(Optional.empty(), complete());
+    }
+
+    @Test
+    void takesItselfForTheLeaderOnlyIfItsRaftSaysSoToo() {
+        it.leader(address("a"));
+        watchLog();
+        watchLog();
+        assertEquals(Optional.empty(), complete());
+    }
+
+    /// A regular poll is no more than the status then, and a small file that isn't the ledger.
+    @Test
+    void believesTheStatusOnceItsLogIsComplete() {
+        watchLog();
+        watchLog();
+        Instant before = complete().orElseThrow();
+
+        int asked = it.askedSelf;
+        for (int i = 0; i < 10; i++) {
+            it.pass(Duration.ofSeconds(4));
+            tracker.update(new AgentStatus(it.leader(), Optional.of(Duration.ofMillis(500)), System.nanoTime()));
+        }
+
+        assertTrue(complete().orElseThrow().isAfter(before.plusSeconds(38)), complete()::toString);
+        assertTrue(complete().orElseThrow().isBefore(it.now), complete()::toString);
+        assertEquals(asked, it.askedSelf);
+        assertEquals("", it.read("launcher/ledger"));
+        assertTrue(Instant.parse(it.read("launcher/complete").strip()).isAfter(before));
+    }
+}
