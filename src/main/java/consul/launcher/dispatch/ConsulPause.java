@@ -89,6 +89,23 @@ public final class ConsulPause implements ConsulControl {
         return !plan.isEmpty() && fatalPlans.takeBackAfterExit(plan, exitCode);
     }
 
+    /// Whether an operator has had the chance to write a plan that wasn't taken back.
+    boolean mayHavePlan() {
+        return isPaused() || !plan.isEmpty();
+    }
+
+    /// For the launcher's end. A Consul that is started without a launcher would take a leftover plan in.
+    synchronized void takeBackUnusedPlan() {
+        try {
+            if (isPaused() || files.peersFile() == RecoveryFiles.PeersFile.OURS) {
+                takeBack();
+                log.warn("the launcher ends during a quorum recovery: its plan is taken back");
+            }
+        } catch (IOException e) {
+            log.warn("the plan of a quorum recovery can't be taken back until the next start: " + e.getMessage());
+        }
+    }
+
     private void tryStart() {
         try {
             startAsBefore();

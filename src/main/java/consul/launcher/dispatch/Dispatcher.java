@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// Runs one operator at a time: starts it when a duty is due, serves its requests, and dismisses it when it is idle.
 public final class Dispatcher implements Operators {
 
-    /// New servers take a server that they can't reach for 63 s for one without peers, and may then found a second
-    /// cluster. The operator's own limits add up to 50 s.
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(55);
+    /// A disk that doesn't answer must not keep the launcher from ending. The next launcher cleans up then.
+    private static final Duration LONGEST_CLEAN_UP = Duration.ofSeconds(4);
 
     private static final String START_CONSUL = "have Consul started again";
 
     private final OperatorCommand command;
+    private final OperatorLimits limits;
     private final ConsulPause consul;
     private final InstantSource clock;
     private final Log log;
@@ -37,7 +37,12 @@ public final class Dispatcher implements Operators {
     private boolean closed;
 
     public Dispatcher(OperatorCommand command, ConsulPause consul, InstantSource clock, Log log) {
+        this(command, OperatorLimits.DEFAULT, consul, clock, log);
+    }
+
+    Dispatcher(OperatorCommand command, OperatorLimits limits, ConsulPause consul, InstantSource clock, Log log) {
         this.command = command;
+        this.limits = limits;
         this.consul = consul;
         this.clock = clock;
         this.log = log.withoutRepetitions();
@@ -52,7 +57,7 @@ public final class Dispatcher implements Operators {
         try {
             for (Call call : calls) {
                 OperatorProcess running = runningOperator();
-                running.expect(stepOf(call.duty()), call.duty().limit());
+                running.expect(stepOf(call.duty()), limits.step().apply(call.duty()));
                 running.send(call);
             }
         } catch (IOException | RuntimeException | Error e) {
@@ -69,17 +74,33 @@ public final class Dispatcher implements Operators {
         return agenda.isDone(duty);
     }
 
+    /// Kills the operator, and takes back a plan that Consul hasn't taken in. Consul has ended by now.
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (operator != null) {
-            operator.kill();
+    public void close() {
+        Optional<OperatorProcess> last = markClosed();
+        last.ifPresent(OperatorProcess::kill);
+        if (!consul.mayHavePlan()) {
+            return;
         }
+        Thread cleanUp = Thread.ofPlatform().daemon().name("take-back").start(() -> {
+            last.ifPresent(OperatorProcess::awaitEnd);
+            consul.takeBackUnusedPlan();
+        });
+        try {
+            cleanUp.join(LONGEST_CLEAN_UP);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Optional<OperatorProcess> markClosed() {
+        closed = true;
+        return Optional.ofNullable(operator);
     }
 
     private OperatorProcess runningOperator() throws IOException {
         if (operator == null) {
-            OperatorProcess started = OperatorProcess.start(command, log);
+            OperatorProcess started = OperatorProcess.start(command, limits.silence(), log);
             started.startThread("operator-messages", () -> serve(started));
             operator = started;
         }
@@ -115,7 +136,7 @@ public final class Dispatcher implements Operators {
     private Message.Receipt stopConsul(OperatorProcess process) {
         try {
             consul.stop();
-            process.expect(START_CONSUL, LONGEST_STOP);
+            process.expect(START_CONSUL, limits.consulStopped());
             return new Message.Receipt("");
         } catch (IOException e) {
             return new Message.Receipt(String.valueOf(e.getMessage()));

@@ -18,9 +18,6 @@ import java.util.concurrent.TimeUnit;
 /// A running operator. It is killed if it misses a deadline, and if the launcher dies.
 final class OperatorProcess {
 
-    /// The operator sends a heartbeat every 2 s. This leaves room for a JVM that starts on a busy machine.
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
-
     private static final String HEARTBEAT = "send a heartbeat";
 
     /// @param due in the time of `System.nanoTime()`
@@ -30,22 +27,25 @@ final class OperatorProcess {
     private final BufferedReader from;
     /// Reports no errors: [#receive] notices the operator's end.
     private final PrintStream to;
+    private final Duration longestSilence;
     private final Log log;
     private final Map<String, Deadline> deadlines = new ConcurrentHashMap<>();
 
     private volatile String killedFor = "";
 
-    private OperatorProcess(Child child, Log log) {
+    private OperatorProcess(Child child, Duration longestSilence, Log log) {
         this.child = child;
         this.from = child.process().inputReader(StandardCharsets.UTF_8);
         this.to = new PrintStream(child.process().getOutputStream(), true, StandardCharsets.UTF_8);
+        this.longestSilence = longestSilence;
         this.log = log;
     }
 
-    static OperatorProcess start(OperatorCommand command, Log log) throws IOException {
+    static OperatorProcess start(OperatorCommand command, Duration longestSilence, Log log) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words()).redirectError(ProcessBuilder.Redirect.INHERIT);
-        OperatorProcess operator = new OperatorProcess(Child.start(builder, command.session(), Duration.ZERO), log);
-        operator.expect(HEARTBEAT, LONGEST_SILENCE);
+        Child child = Child.start(builder, command.session(), Duration.ZERO);
+        OperatorProcess operator = new OperatorProcess(child, longestSilence, log);
+        operator.expect(HEARTBEAT, longestSilence);
         operator.startThread("operator-deadlines", operator::enforceDeadlines);
         operator.send(command.assignment());
         return operator;
@@ -65,13 +65,15 @@ final class OperatorProcess {
         to.println(MessageCodec.write(message));
     }
 
-    /// Waits for the next message; empty once the operator has ended.
+    /// Waits for the next message; empty once the operator has ended, or has missed a deadline.
     Optional<Message> receive() throws IOException {
         for (String line = from.readLine(); line != null; line = from.readLine()) {
             try {
                 Message message = MessageCodec.read(line);
-                expect(HEARTBEAT, LONGEST_SILENCE);
-                return Optional.of(message);
+                expect(HEARTBEAT, longestSilence);
+                // A message may have waited in the pipe while the launcher was suspended.
+                deadlines.forEach(this::enforce);
+                return killedFor.isEmpty() ? Optional.of(message) : Optional.empty();
             } catch (JsonException e) {
                 // The JVM prints some errors of its own to stdout.
                 log.warn("the operator printed: " + line);
@@ -93,6 +95,7 @@ final class OperatorProcess {
 
     /// Tells the operator to end.
     void dismiss() {
+        expect("end", longestSilence);
         to.close();
     }
 
@@ -102,7 +105,7 @@ final class OperatorProcess {
 
     /// Waits for the operator's end, and says how it came.
     String awaitEnd() {
-        int exitCode = child.process().onExit().join().exitValue();
+        int exitCode = child.awaitExit();
         return killedFor.isEmpty() ? "ended with exit code " + exitCode : "was killed, since it " + killedFor;
     }
 

@@ -22,7 +22,7 @@ public record ServerSearch(List<String> addresses, String problem) {
     /// Blocks until the operator has answered or failed.
     public static ServerSearch run(OperatorCommand command, Log log) {
         try {
-            OperatorProcess operator = OperatorProcess.start(command, log);
+            OperatorProcess operator = OperatorProcess.start(command, OperatorLimits.DEFAULT.silence(), log);
             try {
                 return ask(operator);
             } finally {

@@ -19,7 +19,9 @@ public enum Feature {
     REJOIN("finding lost servers by their tag"),
     SNAPSHOTS("taking snapshots");
 
-    private static final String PLACE = "CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE";
+    /// What to do about a token that lacks rules.
+    public static final String REMEDY =
+            "set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a token with the rules in docs/guide.md";
 
     private final String text;
 
@@ -36,9 +38,6 @@ public enum Feature {
             case SNAPSHOTS -> EnumSet.of(AclRule.ACL_WRITE);
         };
     }
-
-    /// The remedy for a token without these rules.
-    public static final String REMEDY = "set " + PLACE + " to a token with the rules in docs/guide.md";
 
     /// The features that are on for an agent.
     public static Set<Feature> of(AgentRole role, Settings settings) {
@@ -64,32 +63,31 @@ public enum Feature {
         return features;
     }
 
-    /// All rules that these need.
+    /// All rules that these features need.
     public static Set<AclRule> rules(Collection<Feature> features) {
         Set<AclRule> all = EnumSet.noneOf(AclRule.class);
         features.forEach(feature -> all.addAll(feature.rules()));
         return all;
     }
 
-    /// Which of them can't work, and for lack of which rule, in one line.
+    /// A message that says which feature lacks which rules.
     public static String withoutRules(Collection<Feature> features, Set<AclRule> lacking) {
-        List<String> each = new ArrayList<>();
+        List<String> needs = new ArrayList<>();
         for (Feature feature : features) {
             List<String> missing = feature.rules().stream()
                     .filter(lacking::contains)
                     .map(AclRule::text)
                     .toList();
             if (!missing.isEmpty()) {
-                each.add(feature.text + " needs " + String.join(", ", missing));
+                needs.add(feature.text + " needs " + String.join(", ", missing));
             }
         }
-        return "the launcher's token lacks rules: " + String.join("; ", each);
+        return "the launcher's token lacks rules: " + String.join("; ", needs);
     }
 
-    /// As above, where Consul doesn't know the token.
+    /// A message that names the features that fail because Consul doesn't know the token.
     public static String withUnknownToken(Collection<Feature> features) {
-        return "Consul doesn't know the launcher's token: "
-                + String.join(
-                        ", ", features.stream().map(feature -> feature.text).toList()) + " can't work";
+        List<String> names = features.stream().map(feature -> feature.text).toList();
+        return "Consul doesn't know the launcher's token: " + String.join(", ", names) + " can't work";
     }
 }

@@ -27,7 +27,7 @@ public record Health(
         KNOWN,
         /// This server leads. Told from `KNOWN` only where it takes snapshots.
         SELF,
-        /// The own agent isn't asked: it has ended, or another one answers at its address.
+        /// The own agent has never answered, or has ended, or another one answers at its address.
         UNWATCHED
     }
 
@@ -55,7 +55,7 @@ public record Health(
         }
     }
 
-    /// The health after Consul's end.
+    /// The health before the agent's first answer, and after its end.
     public static Health withoutAgent(Instant now, Timed<Instance> instance) {
         Timed<Leader> leader = new Timed<>(Leader.UNWATCHED, now);
         return new Health(now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false);

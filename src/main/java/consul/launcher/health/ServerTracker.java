@@ -53,6 +53,10 @@ final class ServerTracker {
         Instant now = clock.instant();
         boolean isDue = status.hasLeader() != hadLeader || !now.isBefore(nextList);
         hadLeader = status.hasLeader();
+        if (!status.hasLeader()) {
+            // Servers may be replaced during an outage.
+            nextCatalogRead = Instant.MIN;
+        }
         if (!isDue || !isNeeded(status)) {
             return;
         }
@@ -91,7 +95,12 @@ final class ServerTracker {
         nextCatalogRead = clock.instant().plus(CATALOG_INTERVAL);
         Map<String, String> instances = new HashMap<>();
         for (Member member : members) {
-            agents.registeredInstance(member).ifPresent(id -> instances.put(member.name(), id));
+            // A failed request must not look like a change, which would wake an operator.
+            String known = servers.state().instances().getOrDefault(member.name(), "");
+            String instance = agents.registeredInstance(member).orElse(known);
+            if (!instance.isEmpty()) {
+                instances.put(member.name(), instance);
+            }
         }
         return instances;
     }

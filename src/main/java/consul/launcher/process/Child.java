@@ -11,15 +11,11 @@ public final class Child {
 
     private final Process process;
     private final ParentDeathWatchdog watchdog;
-    private final CompletableFuture<Integer> exitCode;
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
 
     private Child(Process process, ParentDeathWatchdog watchdog) {
         this.process = process;
         this.watchdog = watchdog;
-        this.exitCode = process.onExit().thenApply(ended -> {
-            watchdog.dismiss();
-            return ended.exitValue();
-        });
     }
 
     /// @param builder the command with its environment and streams; may be used again
@@ -28,9 +24,13 @@ public final class Child {
         ParentDeathWatchdog watchdog = ParentDeathWatchdog.start(session, patience);
         List<String> command = builder.command();
         try {
-            Process process = builder.command(session.command(command)).start();
+            List<String> guarded =
+                    watchdog.guarded(command, ProcessHandle.current().pid());
+            Process process = builder.command(session.command(guarded)).start();
             watchdog.watch(process);
-            return new Child(process, watchdog);
+            Child child = new Child(process, watchdog);
+            Thread.ofPlatform().daemon().name("child-exit").start(child::reportExit);
+            return child;
         } catch (IOException | RuntimeException | Error e) {
             watchdog.trigger();
             throw e;
@@ -48,6 +48,11 @@ public final class Child {
         var _ = exitCode.thenAccept(action);
     }
 
+    /// Blocks until the child has ended, and returns its exit code.
+    public int awaitExit() {
+        return exitCode.join();
+    }
+
     /// @param signal its name without SIG
     /// @return false if the child lives and the launcher may not signal it
     public boolean send(String signal) {
@@ -62,5 +67,18 @@ public final class Child {
     /// Leaves it to the watchdog to end the child.
     void abandon() {
         watchdog.trigger();
+    }
+
+    /// `Process.onExit` needs a new thread when the child ends, and the limit on threads may be reached by then.
+    private void reportExit() {
+        while (process.isAlive()) {
+            try {
+                process.waitFor();
+            } catch (InterruptedException e) {
+                // Only the child's end counts.
+            }
+        }
+        watchdog.dismiss();
+        exitCode.complete(process.exitValue());
     }
 }

@@ -3,7 +3,6 @@ package consul.launcher.process;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// A command line: the launcher's words, then the user's arguments, which are passed on unchanged.
 ///
@@ -30,11 +29,15 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
     ///
     /// @param given how many arguments the starter has; the last of them are the tail
     public String script(int given) {
-        String exports = environment.entrySet().stream()
-                .map(variable -> "export " + variable.getKey() + "=" + quoted(variable.getValue()) + "\n")
-                .collect(Collectors.joining());
-        String words = leading.stream().map(word -> quoted(word) + " ").collect(Collectors.joining());
-        return exports + "shift " + (given - tail.size()) + "\nexec " + words + "\"$@\"\n";
+        StringBuilder script = new StringBuilder();
+        environment.forEach((name, value) -> script.append("export " + name + "=" + quoted(value) + "\n"));
+        script.append("shift " + (given - tail.size()) + "\n");
+        script.append("exec ");
+        for (String word : leading) {
+            script.append(quoted(word) + " ");
+        }
+        script.append("\"$@\"\n");
+        return script.toString();
     }
 
     /// In single quotes nothing is special but the single quote itself.

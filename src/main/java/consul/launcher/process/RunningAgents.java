@@ -17,21 +17,29 @@ public final class RunningAgents {
     /// @param arguments what follows `agent` on its command line
     public record Agent(Path process, List<String> arguments) {
 
-        /// Whether a path in its arguments is this directory here, and not one of that name in another
+        /// Whether a path in the agent's arguments is this directory, and not one of the same name in another
         /// container.
-        public boolean means(Path its, Path directory) {
-            Path base = process.resolve(its.isAbsolute() ? "root" : "cwd");
-            Path relative = its.isAbsolute() ? Path.of("/").relativize(its) : its;
+        public boolean means(Path argument, Path directory) {
             try {
-                return Files.isSameFile(base.resolve(relative), directory);
+                return Files.isSameFile(asAgentSeesIt(argument), directory);
             } catch (IOException e) {
-                // Root without SYS_PTRACE may not look through another user's process; in one container both see the
-                // same.
-                try {
-                    return its.isAbsolute() && isInTheSameContainer() && Files.isSameFile(its, directory);
-                } catch (IOException unknown) {
-                    return false;
-                }
+                // Root without SYS_PTRACE may not follow the links of another user's process.
+                return isSameInThisContainer(argument, directory);
+            }
+        }
+
+        private Path asAgentSeesIt(Path path) {
+            if (path.isAbsolute()) {
+                return process.resolve("root").resolve(Path.of("/").relativize(path));
+            }
+            return process.resolve("cwd").resolve(path);
+        }
+
+        private boolean isSameInThisContainer(Path argument, Path directory) {
+            try {
+                return argument.isAbsolute() && isInTheSameContainer() && Files.isSameFile(argument, directory);
+            } catch (IOException e) {
+                return false;
             }
         }
 
@@ -42,14 +50,14 @@ public final class RunningAgents {
 
     /// What follows `agent` on the command line of each, in no order. Empty where `/proc` can't be read.
     ///
-    /// @param proc `/proc` but for tests
+    /// @param proc where the proc file system is mounted
     public static List<List<String>> arguments(Path proc) {
         return all(proc).stream().map(Agent::arguments).toList();
     }
 
-    /// All of them, in no order. Empty where `/proc` can't be read.
+    /// The running agents, in no order. Empty where `/proc` can't be read.
     ///
-    /// @param proc `/proc` but for tests
+    /// @param proc where the proc file system is mounted
     public static List<Agent> all(Path proc) {
         List<Agent> agents = new ArrayList<>();
         try {
@@ -58,9 +66,7 @@ public final class RunningAgents {
                     continue;
                 }
                 List<String> words = commandLine(process.resolve("cmdline"));
-                if (words.size() >= 2
-                        && isConsul(words.getFirst())
-                        && words.get(1).equals("agent")) {
+                if (isAgent(words)) {
                     agents.add(new Agent(process, words.subList(2, words.size())));
                 }
             }
@@ -74,7 +80,11 @@ public final class RunningAgents {
         return Character.isDigit(String.valueOf(entry.getFileName()).charAt(0));
     }
 
-    private static boolean isConsul(String program) {
+    private static boolean isAgent(List<String> words) {
+        if (words.size() < 2 || !words.get(1).equals("agent")) {
+            return false;
+        }
+        String program = words.getFirst();
         return program.equals("consul") || program.endsWith("/consul");
     }
 
@@ -82,9 +92,11 @@ public final class RunningAgents {
     private static List<String> commandLine(Path file) {
         try {
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            return text.isEmpty()
-                    ? List.of()
-                    : List.of(text.substring(0, text.length() - 1).split("\0", -1));
+            if (text.isEmpty()) {
+                return List.of();
+            }
+            // Each word ends with a NUL.
+            return List.of(text.substring(0, text.length() - 1).split("\0", -1));
         } catch (IOException e) {
             return List.of();
         }

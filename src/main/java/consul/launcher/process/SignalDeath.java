@@ -13,15 +13,16 @@ final class SignalDeath {
 
     private static final int BY_SIGNAL = 128;
     private static final int KILL = 9;
+    private static final String OOM_KILL = "oom_kill ";
 
-    /// Linux has no more: a higher exit code is one that Consul chose.
+    /// The highest signal number of Linux. An exit code beyond it is Consul's own.
     private static final int LAST_SIGNAL = 64;
 
     private static final List<String> NAMES = List.of(
             "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2", "PIPE", "ALRM",
             "TERM", "SYS");
 
-    /// Both versions of cgroups have a line `oom_kill N` in there.
+    /// The files of cgroup v2 and v1 that have a line `oom_kill N`.
     private static final List<Path> MEMORY_EVENTS =
             List.of(Path.of("/sys/fs/cgroup/memory.events"), Path.of("/sys/fs/cgroup/memory/memory.oom_control"));
 
@@ -36,32 +37,42 @@ final class SignalDeath {
             return Optional.empty();
         }
         String line = "Consul was ended by signal " + signal + " (" + name(signal) + ")";
-        return Optional.of(signal == KILL ? line + memory() : line);
+        return Optional.of(signal == KILL ? line + causeOfKill() : line);
     }
 
     private static String name(int signal) {
-        return NAMES.stream()
-                .filter(name -> new Signal(name).getNumber() == signal)
-                .findFirst()
-                .orElse("?");
-    }
-
-    private static String memory() {
-        for (Path file : MEMORY_EVENTS) {
-            try {
-                for (String line : Files.readAllLines(file)) {
-                    if (line.startsWith("oom_kill ")) {
-                        String count = line.substring("oom_kill ".length());
-                        return count.equals("0")
-                                ? ", not by the launcher and not for want of memory: " + file + " counts no oom_kill"
-                                : ", out of memory: " + file + " counts " + count
-                                        + " oom_kill, so give the container more memory";
-                    }
-                }
-            } catch (IOException e) {
-                // The other version's, or no cgroup is mounted.
+        for (String name : NAMES) {
+            if (new Signal(name).getNumber() == signal) {
+                return name;
             }
         }
-        return ", not by the launcher; out of memory, perhaps, of which no cgroup tells here";
+        return "?";
+    }
+
+    private static String causeOfKill() {
+        for (Path file : MEMORY_EVENTS) {
+            String count = oomKills(file);
+            if (count.equals("0")) {
+                return ", not by the launcher and not for want of memory: " + file + " counts no oom_kill";
+            }
+            if (!count.isEmpty()) {
+                return ", out of memory: " + file + " counts " + count + " oom_kill, so give the container more memory";
+            }
+        }
+        return ", not by the launcher; out of memory, perhaps: the cgroup's counters can't be read";
+    }
+
+    /// Empty text if the file has no such count.
+    private static String oomKills(Path file) {
+        try {
+            for (String line : Files.readAllLines(file)) {
+                if (line.startsWith(OOM_KILL)) {
+                    return line.substring(OOM_KILL.length());
+                }
+            }
+        } catch (IOException e) {
+            // The file belongs to the other version of cgroups, or none is mounted.
+        }
+        return "";
     }
 }

@@ -20,6 +20,7 @@ public final class Supervisor implements AgentControl {
     private static final int ENDED_BY_TERM = 143;
     private static final int ENDED_BY_KILL = 137;
     private static final int INTERNAL_ERROR = 70;
+    private static final int CANNOT_EXECUTE = 126;
 
     /// The operator is killed well before this time. What is left is a disk that doesn't answer, or a bug.
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
@@ -54,6 +55,9 @@ public final class Supervisor implements AgentControl {
     private final SupervisorListener listener;
     private final Log log;
     private final EventLoop events = new EventLoop();
+
+    /// Fails when Consul has ended for good, so that no request waits for an answer that never comes.
+    private final CompletableFuture<Void> lifetime = new CompletableFuture<>();
 
     private Phase phase = Phase.RUNNING;
     private @Nullable Child child;
@@ -91,6 +95,7 @@ public final class Supervisor implements AgentControl {
         try {
             events.runUntil(() -> phase == Phase.LEFT || phase == Phase.ENDED);
         } finally {
+            lifetime.completeExceptionally(new IOException("the launcher is ending"));
             if (child != null) {
                 child.abandon();
             }
@@ -117,15 +122,28 @@ public final class Supervisor implements AgentControl {
         CompletableFuture<Void> request = new CompletableFuture<>();
         events.post(() -> event.accept(request));
         try {
-            request.join();
+            CompletableFuture.anyOf(request, lifetime).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
         }
     }
 
     private void onSignal(String signal) {
+        if (signal.equals("TERM") || signal.equals("INT")) {
+            onStopSignal(signal);
+            return;
+        }
+        try {
+            passOn(signal);
+        } catch (RuntimeException | Error e) {
+            // The first such signal loads a library, which fails at the limit on open files.
+            log.error("can't pass on signal " + signal + ": "
+                    + ResourceLimits.describe(e).orElse(e.toString()));
+        }
+    }
+
+    private void passOn(String signal) {
         switch (signal) {
-            case "TERM", "INT" -> onStopSignal(signal);
             case "QUIT", "CONT" -> send(signal);
             case "TSTP" -> {
                 // TSTP wouldn't stop Consul, whose session has no terminal.
@@ -247,8 +265,7 @@ public final class Supervisor implements AgentControl {
             String message = String.valueOf(e.getMessage());
             log.error("can't start " + consul.command().getFirst() + ": "
                     + ResourceLimits.describe(e).orElse(message));
-            // The JDK has the errno only in the message. 2 is ENOENT.
-            end(message.contains("error=2,") ? 127 : 126);
+            end(CANNOT_EXECUTE);
         }
     }
 

@@ -11,6 +11,7 @@ import consul.launcher.protocol.Message.Receipt;
 import consul.launcher.protocol.Message.Reply;
 import consul.launcher.protocol.Message.StartConsul;
 import consul.launcher.protocol.Message.StopConsul;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,11 +56,18 @@ public final class MessageCodec {
 
     /// @throws JsonException if the line is no message
     public static Message read(String line) throws JsonException {
-        JsonNode json = Json.parse(line);
+        try {
+            return readMessage(Json.parse(line));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new JsonException("it has an invalid value: " + e.getMessage());
+        }
+    }
+
+    private static Message readMessage(JsonNode json) throws JsonException {
         return switch (Json.text(json, "type")) {
             case "Assignment" -> readAssignment(json);
             case "Call" -> readCall(json);
-            case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), json.path("notes"));
+            case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), readNotes(json));
             case "StopConsul" -> new StopConsul();
             case "StartConsul" -> new StartConsul(Json.text(json, "plan"));
             case "Receipt" -> new Receipt(Json.text(json, "error"));
@@ -82,7 +90,15 @@ public final class MessageCodec {
     private static Call readCall(JsonNode json) throws JsonException {
         Need need = new Need(Need.Cause.valueOf(Json.text(json, "cause")), Instant.parse(Json.text(json, "since")));
         Optional<Instant> logCompleteAt = json.optional("logCompleteAt").map(time -> Instant.parse(time.asText()));
-        return new Call(readDuty(json), need, json.path("earlierCalls").asInt(), logCompleteAt, json.path("notes"));
+        return new Call(readDuty(json), need, json.path("earlierCalls").asInt(), logCompleteAt, readNotes(json));
+    }
+
+    private static JsonNode readNotes(JsonNode json) throws JsonException {
+        JsonNode notes = json.path("notes");
+        if (!notes.isObject()) {
+            throw new JsonException("its notes are missing");
+        }
+        return notes;
     }
 
     private static Duty readDuty(JsonNode json) throws JsonException {

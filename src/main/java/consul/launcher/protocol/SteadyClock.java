@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// A time of day that never jumps: a fixed origin plus the machine's uptime. The uptime includes hibernation, which a
@@ -23,13 +24,13 @@ public record SteadyClock(Instant origin, Supplier<Duration> uptime) implements 
 
     /// A clock that shows the system's time now.
     public static SteadyClock start() {
-        Supplier<Duration> uptime = machineUptime();
+        Supplier<Duration> uptime = machineUptime(UPTIME, System::nanoTime);
         return new SteadyClock(Instant.now().minus(uptime.get()), uptime);
     }
 
     /// The same clock as another process on this machine has.
     public static SteadyClock withOrigin(Instant origin) {
-        return new SteadyClock(origin, machineUptime());
+        return new SteadyClock(origin, machineUptime(UPTIME, System::nanoTime));
     }
 
     @Override
@@ -38,17 +39,17 @@ public record SteadyClock(Instant origin, Supplier<Duration> uptime) implements 
     }
 
     /// While the file can't be read, the JVM's monotonic clock stands in. It doesn't count hibernation.
-    private static Supplier<Duration> machineUptime() {
-        Optional<Duration> first = readUptime();
+    static Supplier<Duration> machineUptime(Path file, LongSupplier nanoTime) {
+        Optional<Duration> first = readUptime(file);
         if (first.isEmpty()) {
-            return () -> Duration.ofNanos(System.nanoTime());
+            return () -> Duration.ofNanos(nanoTime.getAsLong());
         }
-        Duration offset = first.get().minusNanos(System.nanoTime());
-        return () -> readUptime().orElse(offset.plusNanos(System.nanoTime()));
+        Duration offset = first.get().minusNanos(nanoTime.getAsLong());
+        return () -> readUptime(file).orElse(offset.plusNanos(nanoTime.getAsLong()));
     }
 
-    private static Optional<Duration> readUptime() {
-        try (InputStream in = new FileInputStream(UPTIME.toFile())) {
+    private static Optional<Duration> readUptime(Path file) {
+        try (InputStream in = new FileInputStream(file.toFile())) {
             String seconds = new String(in.readNBytes(40), StandardCharsets.US_ASCII).split(" ", 2)[0];
             return Optional.of(
                     Duration.ofMillis(new BigDecimal(seconds).movePointRight(3).longValue()));

@@ -1,19 +1,13 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.LeaveMode;
-import consul.launcher.consul.AgentSelf;
-import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.AutopilotServer;
-import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.RaftServer;
 import java.time.Duration;
 import java.util.List;
 
-/// Whether a server whose instance is going away leaves the cluster first.
+/// Decides whether and when a server leaves the cluster before its instance is terminated. Pure.
 ///
-/// A member that only stops is seen as failed and comes back as itself; one that leaves is forgotten at once. That
-/// costs a voter, so it is right only if the others keep a quorum. Needs the ACL rules `agent = "read"` and `operator
-/// = "read"`.
+/// A server that only stops counts as failed, and can come back. One that leaves is forgotten at once. That costs a
+/// voter, so it is right only if the others keep a quorum.
 final class LeavePolicy {
 
     /// Two polls for termination notices, and some time for the leave itself.
@@ -35,32 +29,19 @@ final class LeavePolicy {
     }
 
     /// @param reason for the log
-    record Verdict(boolean leaves, String reason) {}
+    record Verdict(boolean leaves, String reason) {
 
-    static Verdict decide(LeaveMode setting, ConsulClient agent, AgentSelf self) {
-        if (setting == LeaveMode.ALWAYS) {
-            return new Verdict(true, "CONSUL_LEAVE=always");
+        static Verdict leave(String reason) {
+            return new Verdict(true, reason);
         }
-        ApiAnswer<String> leader = agent.leader();
-        if (!(leader instanceof ApiAnswer.Ok(String address))) {
-            return unknown(leader.describe());
+
+        static Verdict stay(String reason) {
+            return new Verdict(false, reason);
         }
-        if (address.isEmpty()) {
-            return new Verdict(false, "there is no leader to take this server out of the raft configuration");
-        }
-        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
-        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
-            return unknown(health.describe());
-        }
-        // For up to 2 s autopilot still lists a server that has been removed.
-        List<String> ids = self.raftServers().stream().map(RaftServer::id).toList();
-        List<AutopilotServer> current =
-                servers.stream().filter(server -> ids.contains(server.id())).toList();
-        return decide(current, self.nodeId());
     }
 
-    private static Verdict unknown(String why) {
-        return new Verdict(false, "the servers' health is unknown: " + why);
+    static Verdict unknown(String why) {
+        return Verdict.stay("the servers' health is unknown: " + why);
     }
 
     /// @param servers as the leader's autopilot sees them
@@ -72,22 +53,18 @@ final class LeavePolicy {
         List<AutopilotServer> voters =
                 servers.stream().filter(AutopilotServer::voter).toList();
         List<AutopilotServer> others =
-                voters.stream().filter(it -> !it.id().equals(ownId)).toList();
+                voters.stream().filter(voter -> !voter.id().equals(ownId)).toList();
         long healthy = others.stream().filter(AutopilotServer::healthy).count();
         if (others.size() == voters.size()) {
-            return new Verdict(true, "the instance is going away, and this server is no voter");
+            return Verdict.leave("the instance is going away, and this server is no voter");
         }
         if (others.isEmpty()) {
-            return new Verdict(false, "this is the only voter, and leaving would end the cluster");
+            return Verdict.stay("this is the only voter, and leaving would end the cluster");
         }
-        return healthy > others.size() / 2
-                ? new Verdict(
-                        true,
-                        "the instance is going away, and " + healthy + " of the " + others.size()
-                                + " voters left are healthy")
-                : new Verdict(
-                        false,
-                        "only " + healthy + " of the " + others.size()
-                                + " voters that would be left are healthy, which is no quorum");
+        String share = healthy + " of the " + others.size() + " voters";
+        if (healthy <= others.size() / 2) {
+            return Verdict.stay("only " + share + " that would be left are healthy, which is no quorum");
+        }
+        return Verdict.leave("the instance is going away, and " + share + " left are healthy");
     }
 }

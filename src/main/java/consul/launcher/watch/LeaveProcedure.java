@@ -6,10 +6,14 @@ import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.AutopilotServer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.RaftServer;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.watch.LeavePolicy.Verdict;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// leadership over, is taken out of the raft configuration, and only then leaves the gossip pool and ends.
 final class LeaveProcedure {
 
-    /// Timeout of the request: longer than any stop timeout in a container should be, which ends it earlier.
+    /// Timeout of the request to leave. Usually the stop timeout ends the wait first.
     private static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -98,12 +102,12 @@ final class LeaveProcedure {
             decisions.info("not leaving the cluster: the servers' health is unknown: " + answer.describe());
             return false;
         }
-        LeavePolicy.Verdict decision = LeavePolicy.decide(mode, agent, self);
-        if (!decision.leaves()) {
-            decisions.info("not leaving the cluster: " + decision.reason());
+        Verdict verdict = decide(agent, self);
+        if (!verdict.leaves()) {
+            decisions.info("not leaving the cluster: " + verdict.reason());
             return false;
         }
-        decisions.info("leaving the cluster: " + decision.reason());
+        decisions.info("leaving the cluster: " + verdict.reason());
         new LeadershipTransfer(agent, log).run(threads, stopTimeout.dividedBy(5));
 
         RaftRemoval removal = new RaftRemoval(agent, self, removals);
@@ -124,6 +128,29 @@ final class LeaveProcedure {
         } finally {
             answered.countDown();
         }
+    }
+
+    /// Gathers the facts for the policy. Needs the ACL rule `operator = "read"`.
+    private Verdict decide(ConsulClient agent, AgentSelf self) {
+        if (mode == LeaveMode.ALWAYS) {
+            return Verdict.leave("CONSUL_LEAVE=always");
+        }
+        ApiAnswer<String> leader = agent.leader();
+        if (!(leader instanceof ApiAnswer.Ok(String address))) {
+            return LeavePolicy.unknown(leader.describe());
+        }
+        if (address.isEmpty()) {
+            return Verdict.stay("there is no leader to take this server out of the raft configuration");
+        }
+        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
+        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
+            return LeavePolicy.unknown(health.describe());
+        }
+        // For up to 2 s autopilot still lists a server that has been removed.
+        List<String> ids = self.raftServers().stream().map(RaftServer::id).toList();
+        List<AutopilotServer> current =
+                servers.stream().filter(server -> ids.contains(server.id())).toList();
+        return LeavePolicy.decide(current, self.nodeId());
     }
 
     private void keepRemoved(RaftRemoval removal, CountDownLatch until) {
@@ -148,8 +175,8 @@ final class LeaveProcedure {
             answer = agent.leave(LEAVE_TIMEOUT);
         }
         // An agent that has left may end before it answers; one that hangs is killed after the stop timeout.
-        if (answer instanceof ApiAnswer.Ok
-                || (answer instanceof ApiAnswer.Unreachable<String> unreachable && unreachable.sent())) {
+        boolean isUnanswered = answer instanceof ApiAnswer.Unreachable<String> unreachable && unreachable.sent();
+        if (answer instanceof ApiAnswer.Ok || isUnanswered) {
             return true;
         }
         if (!ended.getAsBoolean()) {
@@ -160,8 +187,9 @@ final class LeaveProcedure {
 
     /// Whether the request never reached the agent: no connection, or its limit of connections.
     private static boolean isNotReceived(ApiAnswer<String> answer) {
-        return (answer instanceof ApiAnswer.Unreachable<String> unreachable && !unreachable.sent())
-                || (answer instanceof ApiAnswer.Refused<String> refused
-                        && (refused.status() == 429 || refused.status() == 503));
+        if (answer instanceof ApiAnswer.Refused<String> refused) {
+            return refused.status() == 429 || refused.status() == 503;
+        }
+        return answer instanceof ApiAnswer.Unreachable<String> unreachable && !unreachable.sent();
     }
 }

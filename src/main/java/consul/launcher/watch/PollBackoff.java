@@ -1,30 +1,36 @@
 package consul.launcher.watch;
 
-/// Leaves out polls after failures: none after the first, and more after each further one.
+/// Skips polls after failures: none after the first failure, and more after each further one.
 final class PollBackoff {
 
     private final int step;
     private final int max;
     private int failures;
-    private int left;
+    private int pollsToSkip;
 
-    /// @param step how many more polls are left out after each failure
-    /// @param max the most that are left out in a row
+    /// @param step how many more polls are skipped after each failure
+    /// @param max the most polls that are skipped in a row
     PollBackoff(int step, int max) {
         this.step = step;
         this.max = max;
     }
 
-    /// Whether to leave this poll out, which counts it.
+    /// Counts a poll, and returns whether to skip it.
     boolean skipsPoll() {
-        return left > 0 && left-- > 0;
+        if (pollsToSkip == 0) {
+            return false;
+        }
+        pollsToSkip--;
+        return true;
     }
 
     void failed() {
-        left = Math.min(max, step * failures++);
+        pollsToSkip = Math.min(max, step * failures);
+        failures++;
     }
 
     void reset() {
         failures = 0;
+        pollsToSkip = 0;
     }
 }

@@ -60,34 +60,50 @@ final class PollLoop {
     /// Polls until [#stop] is called.
     void run(Sleeper sleeper) throws InterruptedException {
         while (!stopped) {
-            try {
-                poll();
-            } catch (RuntimeException | Error e) {
-                // Also after an OutOfMemoryError, since the next poll may need less.
-                failures.warn(ResourceLimits.explain(e, "a bug in watching the agent"));
-            }
+            poll();
             sleeper.sleep(interval());
         }
     }
 
     private void poll() {
-        agent.pause().retryFailedStart();
-        if (!agent.pause().isPaused()) {
-            pollAgent();
-        }
-        termination.poll();
+        attempt(agent.pause()::retryFailedStart);
+        attempt(this::pollAgent);
+        attempt(termination::poll);
+        attempt(this::actOnHealth);
+    }
 
-        Health health = tracker.health(termination.instance());
+    /// Keeps a failing step from blocking the others. Also catches an OutOfMemoryError: the next poll may need less.
+    private void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            failures.warn(ResourceLimits.explain(e, "a bug in watching the agent"));
+        }
+    }
+
+    private void actOnHealth() {
+        Health health = health();
+        dispatch(health);
         if (agent.profile().has(Duty.SNAPSHOT)) {
             snapshotService.poll(health.leader().state());
             if (health.leader().state() == Health.Leader.SELF) {
                 readiness.announceRestore();
             }
         }
-        dispatch(health);
+    }
+
+    private Health health() {
+        if (!probe.hasEverAnswered()) {
+            // The agent may be well, with its API elsewhere. An operator would run forever, and could do nothing.
+            return Health.withoutAgent(agent.clock().instant(), termination.instance());
+        }
+        return tracker.health(termination.instance());
     }
 
     private void pollAgent() {
+        if (agent.pause().isPaused()) {
+            return;
+        }
         AgentStatus status = readiness.isReady() ? probe.statusOfReadyAgent() : probe.statusOfUnreadyAgent();
         readiness.poll(status);
         if (leave.isLeaving()) {

@@ -26,7 +26,7 @@ final class RaftRemoval {
     /// The raft addresses in the last configuration that this server received.
     private volatile List<String> peers = List.of();
 
-    /// Whether the server is out by the leader's last word: its answer to a removal, or the configuration it sent.
+    /// Whether the server is out, by the leader's answer to a removal or by the configuration that it sent last.
     private volatile boolean removed;
 
     private volatile boolean denied;
@@ -75,7 +75,7 @@ final class RaftRemoval {
     }
 
     /// Whether the server, whose Consul has ended, is out of the configuration that another server shows. Where the
-    /// API of no other server can be reached, the leader's last word counts.
+    /// API of no other server can be reached, the leader's last answer counts.
     boolean isConfirmed() {
         if (isOnlyVoter()) {
             return true;
@@ -99,7 +99,7 @@ final class RaftRemoval {
         return removed;
     }
 
-    /// What an operator can do while the removal isn't confirmed.
+    /// What a person can do while the removal isn't confirmed.
     String advice() {
         return "Consul has ended, but this server is still in the raft configuration, as far as can be seen: if the"
                 + " others have a leader, run 'consul operator raft remove-peer -id=" + self.nodeId()

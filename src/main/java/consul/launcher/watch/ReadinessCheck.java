@@ -90,7 +90,7 @@ final class ReadinessCheck {
         try {
             file.set(ready && !stopped);
         } catch (IOException e) {
-            failures.warn("can't keep the readiness for health checks, which then ask the agent: " + e);
+            failures.warn("can't update the ready file, so health checks will ask the agent: " + e);
         }
     }
 }

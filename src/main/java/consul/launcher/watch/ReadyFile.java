@@ -18,7 +18,7 @@ public final class ReadyFile {
     /// In the data directory, where Consul ignores it.
     public static final String NAME = ".launcher-ready";
 
-    /// Null where it isn't kept.
+    /// Null for [#none].
     private final @Nullable Path file;
 
     private final String address;
@@ -44,18 +44,28 @@ public final class ReadyFile {
         if (file == null) {
             return;
         }
-        if (!ready) {
-            // On a read-only file system even the deletion of a missing file fails.
-            if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                Files.deleteIfExists(file);
-            }
-        } else if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.getFileAttributeView(file, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+        if (ready) {
+            touch(file);
+        } else {
+            delete(file);
+        }
+    }
+
+    /// Follows no link: the launcher may be root, and the directory belongs to Consul's user.
+    private void touch(Path path) throws IOException {
+        if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            Files.getFileAttributeView(path, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .setTimes(FileTime.from(clock.instant()), null, null);
         } else {
-            // A link isn't followed: the launcher may be root, and the directory belongs to Consul's user.
-            Files.deleteIfExists(file);
-            Files.writeString(file, address + "\n", StandardOpenOption.CREATE_NEW);
+            Files.deleteIfExists(path);
+            Files.writeString(path, address + "\n", StandardOpenOption.CREATE_NEW);
+        }
+    }
+
+    private static void delete(Path path) throws IOException {
+        // On a read-only file system even the deletion of a missing file fails.
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            Files.deleteIfExists(path);
         }
     }
 }

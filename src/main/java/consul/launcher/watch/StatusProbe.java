@@ -26,11 +26,16 @@ final class StatusProbe {
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     private int pollsWithoutAnswer;
+    private boolean hasEverAnswered;
 
     StatusProbe(AgentProfile profile, ConsulClient agent, Log log) {
         this.profile = profile;
         this.agent = agent;
         this.log = log;
+    }
+
+    boolean hasEverAnswered() {
+        return hasEverAnswered;
     }
 
     AgentStatus statusOfReadyAgent() {
@@ -61,6 +66,9 @@ final class StatusProbe {
     }
 
     private AgentStatus counted(AgentStatus status) {
+        if (status.leader() instanceof ApiAnswer.Ok || status.leader() instanceof ApiAnswer.Denied) {
+            hasEverAnswered = true;
+        }
         pollsWithoutAnswer = status.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
         if (pollsWithoutAnswer == POLLS_BEFORE_WARNING) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "

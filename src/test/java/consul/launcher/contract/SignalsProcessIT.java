@@ -141,7 +141,11 @@ final class SignalsProcessIT extends WithScenario {
     @DisplayName("rule 25: a stop between the start of Consul's process and Consul is a stop, and Consul never runs")
     void stopsBeforeConsulIsThere() {
         scenario.withoutProgram("setsid").programs().install("setsid");
-        scenario.programs().does("setsid", ": >\"$record/ready\"; exec sleep 600\n");
+        scenario.programs().does("setsid", """
+                case "$*" in *consul-guard*) exec "$@" ;; esac
+                : >"$record/ready"
+                exec sleep 600
+                """);
 
         try (Running launcher = scenario.start("agent", "-dev")) {
             scenario.programs().awaitReady("setsid", launcher);

@@ -1,11 +1,12 @@
 package consul.launcher.process;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Recorder;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +37,7 @@ import sun.misc.Signal;
 /// What the listener's decisions and failures come to for the child, and its stop and restart for a recovery. The
 /// child notes its signals; the launcher is this test, which raises them in itself: neither HUP nor INT, which a test
 /// in the background ignores.
+@Isolated("raises signals in this JVM, and blocks its common pool")
 final class SupervisorProcessIT {
 
     /// Nothing here waits for it, unless the test says so.
@@ -42,6 +47,7 @@ final class SupervisorProcessIT {
     private Path home;
 
     private Recorder programs;
+    private Duration longestPause = LONG;
     private final RecordedLog log = new RecordedLog();
     private final CompletableFuture<AgentControl> control = new CompletableFuture<>();
     private final CompletableFuture<Runnable> instanceEnds = new CompletableFuture<>();
@@ -63,7 +69,7 @@ final class SupervisorProcessIT {
                         "env",
                         "--default-signal",
                         programs.bin().resolve("consul").toString()),
-                new Supervisor.Options(stopTimeout, true, true),
+                new Supervisor.Options(stopTimeout, Session.OWN, true, longestPause),
                 new SupervisorListener() {
                     @Override
                     public void started(Runnable whenInstanceEnds, AgentControl given) {
@@ -153,7 +159,7 @@ final class SupervisorProcessIT {
         public static void main(String[] args) {
             Supervisor supervisor = new Supervisor(
                     new ProcessBuilder("touch", args[0]),
-                    new Supervisor.Options(LONG, false, false),
+                    new Supervisor.Options(LONG, Session.SHARED, false),
                     new SupervisorListener() {},
                     new RecordedLog().log());
             Runtime.getRuntime()
@@ -162,10 +168,10 @@ final class SupervisorProcessIT {
         }
     }
 
-    /// Once, though the companion fails, whether it has decided before, couldn't tell it to leave, or did neither.
+    /// Once, though the listener fails, whether it has decided before, couldn't tell it to leave, or did neither.
     @ParameterizedTest
     @CsvSource({"memory,", "stack,", "bug,", "memory, SIGNAL", "memory, LEAVE"})
-    void tellsTheChildOfItsStopOnceThoughTheCompanionFails(String kind, @Nullable Way first) throws Exception {
+    void tellsTheChildOfItsStopOnceThoughTheListenerFails(String kind, @Nullable Way first) throws Exception {
         decide = decided -> {
             if (first != null) {
                 decided.accept(first);
@@ -186,14 +192,14 @@ final class SupervisorProcessIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "stack", "bug"})
-    void endsAsTheChildDidThoughTheCompanionFailsThen(String kind) throws Exception {
+    void endsAsTheChildDidThoughTheListenerFailsThen(String kind) throws Exception {
         whenStopped = () -> fail(kind);
         CompletableFuture<Integer> end = supervise(LONG);
 
         child(1).end(7);
 
         assertEquals(7, code(end));
-        log.assertHas("a bug in what stands beside Consul, please report it: ");
+        log.assertHas("a bug in ending the watch of the agent, please report it: ");
     }
 
     @Test
@@ -269,16 +275,16 @@ final class SupervisorProcessIT {
         CompletableFuture<Integer> end = supervise(LONG);
         Call child = child(1);
         AgentControl given = control.join();
-        given.stop();
+        given.pause();
         assertFalse(isAlive(child));
         // It is stopped, which is what was asked for.
-        given.stop();
+        given.pause();
 
-        given.start();
+        given.resume();
         Call again = child(2);
         raise("TERM");
         again.awaitSignals(1);
-        assertThrows(IOException.class, given::stop);
+        assertThrows(IOException.class, given::pause);
         again.end(6);
         assertEquals(6, code(end));
     }
@@ -287,29 +293,88 @@ final class SupervisorProcessIT {
     void endsAtOnceWithZeroIfItIsStoppedWhileNothingRuns() throws Exception {
         CompletableFuture<Integer> end = supervise(LONG);
         child(1);
-        control.join().stop();
+        control.join().pause();
         raise("TERM");
         assertEquals(0, code(end));
         assertEquals(1, programs.calls("consul").size(), "nothing was started again");
     }
 
     @Test
-    void endsAsBrokenIfTheThreadThatHadTheChildStoppedIsGone() throws Exception {
+    void endsAsBrokenIfNobodyResumesTheChild() throws Exception {
+        longestPause = Duration.ofMillis(100);
         CompletableFuture<Integer> end = supervise(LONG);
         child(1);
-        var _ = CompletableFuture.runAsync(
-                () -> assertDoesNotThrow(() -> control.join().stop()),
-                work -> Thread.ofPlatform().start(work));
+
+        control.join().pause();
+
         assertEquals(70, code(end));
+    }
+
+    @Test
+    void refusesRequestsAfterItsEnd() throws Exception {
+        CompletableFuture<Integer> end = supervise(LONG);
+        child(1).end(0);
+        assertEquals(0, code(end));
+
+        assertTimeoutPreemptively(Running.PATIENCE, () -> {
+            assertThrows(IOException.class, control.join()::resume);
+            assertThrows(IOException.class, control.join()::pause);
+        });
+    }
+
+    /// At the limit on threads the common pool gets no worker. Here all of its workers are busy instead.
+    @Test
+    void noticesTheChildsEndWithoutANewThread() throws Exception {
+        CompletableFuture<Integer> end = supervise(LONG);
+        Call child = child(1);
+        Semaphore busy = new Semaphore(0);
+        int workers = Runtime.getRuntime().availableProcessors() + 2;
+        try {
+            for (int i = 0; i < workers; i++) {
+                ForkJoinPool.commonPool().execute(busy::acquireUninterruptibly);
+            }
+            ProcessHandle.of(child.pid()).orElseThrow().destroyForcibly();
+            assertEquals(137, code(end));
+        } finally {
+            busy.release(workers);
+        }
+    }
+
+    /// The first HUP makes the launcher load a library.
+    @Test
+    void survivesASignalAtTheLimitOnOpenFiles() {
+        Command command = Command.of(
+                        "env", "--default-signal", Command.LAUNCHER.resolve("consul-launcher"), "run", "agent", "-dev")
+                .without("CONSUL_")
+                .before(programs.bin())
+                .with("JAVA_HOME", System.getProperty("java.home"))
+                .with("CONSUL_LAUNCHER_INIT", "none")
+                .with("CONSUL_METADATA", "none")
+                .with("CONSUL_HTTP_ADDR", "127.0.0.1:1")
+                .with("CONSUL_DISABLE_PERM_MGMT", "")
+                .with("CONSUL_DATA_DIR", home)
+                .with("CONSUL_CONFIG_DIR", home);
+        try (Running launcher = command.start()) {
+            Call child = programs.awaitReady("consul", launcher);
+            Command.of("prlimit", "--pid", launcher.pid(), "--nofile=3:").run().exits(0);
+
+            launcher.signal("HUP");
+
+            Eventually.until(
+                    launcher::toString,
+                    () -> !child.signals().isEmpty() || launcher.stderrSoFar().contains("can't pass on signal HUP"));
+            child.end(7);
+            launcher.await().exits(7);
+        }
     }
 
     @Test
     void decidesAboutTheEndOfTheInstanceOnlyWhileTheChildRuns() throws Exception {
         CompletableFuture<Integer> end = supervise(LONG);
         child(1);
-        control.join().stop();
+        control.join().pause();
         instanceEnds.join().run();
-        control.join().start();
+        control.join().resume();
         assertEquals(0, decisions.get());
 
         instanceEnds.join().run();

@@ -49,7 +49,7 @@ final class IdleProcessIT {
     @TempDir
     Path home;
 
-    /// `java` is the first thread and the one of `main`; the reaper waits for Consul.
+    /// `java` is the first thread and the one of `main`; the reapers wait for Consul and its watchdog.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -62,7 +62,9 @@ final class IdleProcessIT {
                 home.resolve("classes.log"),
                 pid -> Eventually.until(
                         () -> "only these threads, not " + threads(pid),
-                        () -> threads(pid).equals(List.of("java", "java", "process reaper", "watch"))));
+                        () -> threads(pid)
+                                .equals(List.of(
+                                        "child-exit", "java", "java", "process reaper", "process reaper", "watch"))));
     }
 
     /// Without hooks configured, a server's launcher asks no AWS API and needs no permission for one.
@@ -75,7 +77,7 @@ final class IdleProcessIT {
             assertEquals(
                     List.of(),
                     loaded.stream()
-                            .filter(line -> Stream.of("LifecycleHooks ", "HookPolicy", "AutoScaling", "awssdk")
+                            .filter(line -> Stream.of("HookTask", "HookPolicy", "AutoScaling", "awssdk")
                                     .anyMatch(line::contains))
                             .toList());
         });

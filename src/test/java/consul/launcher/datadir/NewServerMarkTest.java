@@ -1,4 +1,4 @@
-package consul.launcher.launch;
+package consul.launcher.datadir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class NewServerTest {
+final class NewServerMarkTest {
 
     private static final Instant FIRST = Instant.parse("2026-12-17T12:00:00Z");
     private static final Instant LATER = FIRST.plusSeconds(60);
@@ -20,41 +20,45 @@ final class NewServerTest {
 
     @Test
     void isNewWithoutRaftStateAndStaysSoWhenItIsRestarted() throws IOException {
-        assertEquals(Optional.of(FIRST), NewServer.since(data, FIRST));
+        assertEquals(Optional.of(FIRST), mark().emptySince(FIRST));
 
-        NewServer.mark(data, FIRST);
+        mark().write(FIRST);
         writeRaftState();
 
-        assertEquals(Optional.of(FIRST), NewServer.since(data, LATER));
+        assertEquals(Optional.of(FIRST), mark().emptySince(LATER));
     }
 
     @Test
     void isNotNewWithRaftStateOfBefore() throws IOException {
         writeRaftState();
 
-        assertEquals(Optional.empty(), NewServer.since(data, LATER));
+        assertEquals(Optional.empty(), mark().emptySince(LATER));
     }
 
     @Test
     void isNewAgainWhereTheRaftStateIsGone() throws IOException {
-        NewServer.mark(data, FIRST);
+        mark().write(FIRST);
         Files.createDirectory(data.resolve("raft"));
 
-        assertEquals(Optional.of(LATER), NewServer.since(data, LATER));
+        assertEquals(Optional.of(LATER), mark().emptySince(LATER));
     }
 
     @Test
     void isNoMoreOnceItsClusterIsSettled() throws IOException {
-        NewServer.mark(data, FIRST);
+        mark().write(FIRST);
         writeRaftState();
 
-        NewServer.settled(data);
+        mark().delete();
 
-        assertEquals(Optional.empty(), NewServer.since(data, LATER));
+        assertEquals(Optional.empty(), mark().emptySince(LATER));
     }
 
     private void writeRaftState() throws IOException {
         Files.createDirectory(data.resolve("raft"));
         Files.writeString(data.resolve("raft/raft.db"), "");
+    }
+
+    private NewServerMark mark() {
+        return new NewServerMark(data);
     }
 }

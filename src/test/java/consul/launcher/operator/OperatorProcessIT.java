@@ -1,0 +1,68 @@
+package consul.launcher.operator;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.json.Json;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Message;
+import consul.launcher.protocol.MessageCodec;
+import consul.launcher.protocol.Need;
+import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The real `consul-launcher operate`.
+final class OperatorProcessIT {
+
+    /// Feeds the file `input` to the operator, and keeps the pipe open until that file is deleted.
+    private static final String FEED = "{ cat input; while [ -e input ]; do sleep 0.1; done; } | \"$0\" operate";
+
+    @TempDir
+    Path home;
+
+    @Test
+    void answersACallAndEndsWithItsInput() throws IOException {
+        Message assignment =
+                new Message.Assignment(Map.of("CONSUL_DATA_DIR", home.toString()), "", "eu-west-1", "", Instant.EPOCH);
+        Need need = new Need(Need.Cause.STARTING, Instant.EPOCH);
+        // No tag is set, so EC2 isn't asked.
+        Message call = new Message.Call(Duty.FIND_SERVERS, need, 0, Optional.empty(), Json.newObject());
+        Path input =
+                Files.write(home.resolve("input"), List.of(MessageCodec.write(assignment), MessageCodec.write(call)));
+
+        try (Running operator = operate(FEED).start()) {
+            Eventually.until(
+                    operator::toString,
+                    () -> operator.stdoutSoFar().contains("\"duty\":\"FIND_SERVERS\",\"next\":\"done\""));
+            Eventually.until(operator::toString, () -> operator.stdoutSoFar().contains("Heartbeat"));
+            Files.delete(input);
+
+            operator.await().exits(0);
+        }
+    }
+
+    @Test
+    void refusesInputThatIsNotALaunchers() {
+        Running.Finished operator = operate("echo hello | \"$0\" operate").run();
+
+        operator.exits(LaunchException.USAGE);
+        assertTrue(operator.stderr().contains("takes its input from a launcher"), operator::toString);
+    }
+
+    private Command operate(String script) {
+        return Command.of("sh", "-c", script, Command.LAUNCHER.resolve("consul-launcher"))
+                .in(home)
+                .without("CONSUL_", "TAG_")
+                .with("JAVA_HOME", System.getProperty("java.home"));
+    }
+}

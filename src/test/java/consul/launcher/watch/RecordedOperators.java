@@ -1,0 +1,39 @@
+package consul.launcher.watch;
+
+import consul.launcher.dispatch.Operators;
+import consul.launcher.health.Health;
+import consul.launcher.protocol.Duty;
+import consul.launcher.protocol.Need;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+/// Records the needs that a watch has, and starts no process.
+
+final class RecordedOperators implements Operators {
+
+    private final Set<Need> seen = new CopyOnWriteArraySet<>();
+    volatile Runnable whenUpdated = () -> {};
+    volatile boolean closed;
+
+    /// One for each distinct need, in order.
+    List<Need.Cause> causes() {
+        return seen.stream().map(Need::cause).toList();
+    }
+
+    @Override
+    public void update(Map<Duty, Need> needs, Health health) {
+        seen.addAll(needs.values());
+        whenUpdated.run();
+    }
+
+    @Override
+    public boolean isDone(Duty duty) {
+        return causes().contains(Need.Cause.LEFT);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}
