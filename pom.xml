@@ -678,6 +678,9 @@
                         <version>3.11.0</version>
                         <configuration>
                             <java>
+                                <includes>
+                                    <include>src/*/java/**/*.java</include>
+                                </includes>
                                 <palantirJavaFormat>
                                     <version>${palantir-java-format.version}</version>
                                 </palantirJavaFormat>

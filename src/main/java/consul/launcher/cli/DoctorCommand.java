@@ -19,7 +19,7 @@ import consul.launcher.launch.LauncherContext;
 import consul.launcher.launch.PlanResult;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
-import consul.launcher.operator.aws.AutoScalingClient;
+import consul.launcher.operator.aws.LifecycleActions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +113,7 @@ final class DoctorCommand {
             report.skipped("hooks", "not looked at before the settings are right");
             return;
         }
-        var group = new AutoScalingClient(settings, () -> identity, ec2.client());
+        var group = new LifecycleActions(settings, () -> identity, ec2.client());
         report.problemsOrOk("hooks", new LifecycleHookCheck(settings.hooks(), group).problems(), "may be completed");
     }
 

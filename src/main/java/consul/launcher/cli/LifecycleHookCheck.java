@@ -2,9 +2,9 @@ package consul.launcher.cli;
 
 import consul.launcher.config.HookSettings;
 import consul.launcher.config.Problem;
-import consul.launcher.operator.aws.AutoScalingClient;
-import consul.launcher.operator.aws.AutoScalingClient.Operation;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.aws.LifecycleActions;
+import consul.launcher.operator.aws.LifecycleActions.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// Checks whether the configured lifecycle hooks exist, and whether the launcher may complete them. Changes nothing.
-record LifecycleHookCheck(HookSettings hooks, AutoScalingClient group) {
+record LifecycleHookCheck(HookSettings hooks, LifecycleActions group) {
 
     private static final String TRANSITION = "autoscaling:EC2_INSTANCE_";
 

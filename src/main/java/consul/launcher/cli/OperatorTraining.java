@@ -10,11 +10,11 @@ import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.IdentityResolver;
-import consul.launcher.operator.aws.AutoScalingClient;
-import consul.launcher.operator.aws.AutoScalingClient.Operation;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.LifecycleActions;
+import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.aws.S3Bucket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class OperatorTraining {
         if (ec2.tagged(Ec2Client.TIMEOUT) instanceof AwsFailure failure) {
             throw new IOException(failure.message());
         }
-        AutoScalingClient group = new AutoScalingClient(settings, () -> identity, ec2);
+        LifecycleActions group = new LifecycleActions(settings, () -> identity, ec2);
         group.send(Operation.HEARTBEAT, NAME);
         group.send(Operation.COMPLETE, NAME);
         group.tryPermission(Operation.COMPLETE, NAME);

@@ -13,8 +13,8 @@ import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
-import consul.launcher.operator.aws.AutoScalingClient;
 import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.hooks.HookTask;
 import consul.launcher.operator.join.FindServersTask;
@@ -80,7 +80,7 @@ final class TaskFactory {
     }
 
     private Task hook(String name) {
-        AutoScalingClient group = new AutoScalingClient(settings, this::identity, observer.ec2());
+        LifecycleActions group = new LifecycleActions(settings, this::identity, observer.ec2());
         return new HookTask(name, settings.agent().bootstrapExpect().orElse(0), agent, group::send, observer.clock());
     }
 

@@ -1,5 +1,4 @@
 package consul.launcher.architecture;
-import java.util.List;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -9,7 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,31 @@ final class ArchitectureTest {
     private static final String ROOT = "consul.launcher.";
 
     /// Each package may use those before it.
-private static final List<String> LAUNCHER = List.of("json", "http", "config", "container", "metadata", "datadir", "command", "consul", "process", "protocol", "health", "dispatch", "watch", "launch");
+    private static final List<String> LAUNCHER = List.of(
+            "json",
+            "http",
+            "config",
+            "container",
+            "metadata",
+            "datadir",
+            "command",
+            "consul",
+            "process",
+            "protocol",
+            "health",
+            "dispatch",
+            "watch",
+            "launch");
 
-private static final List<String> OPERATOR = List.of("operator.aws", "operator.cluster", "operator.task", "operator.join", "operator.hooks", "operator.recovery", "operator.snapshot", "operator");
+    private static final List<String> OPERATOR = List.of(
+            "operator.aws",
+            "operator.cluster",
+            "operator.task",
+            "operator.join",
+            "operator.hooks",
+            "operator.recovery",
+            "operator.snapshot",
+            "operator");
 
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/"))
@@ -31,40 +52,66 @@ private static final List<String> OPERATOR = List.of("operator.aws", "operator.c
 
     static Stream<String> packages() {
         return Stream.concat(LAUNCHER.stream(), OPERATOR.stream());
-}
+    }
 
-@Test
-void keepsTheOperatorAndItsLibrariesOutOfTheLauncher() {
-noClasses().that().resideOutsideOfPackages(ROOT + "operator..", ROOT + "cli..").should()
-.dependOnClassesThat(resideInAnyPackage(ROOT + "operator..", ROOT + "cli..", "software.amazon..", "picocli..")).check(MAIN);
-}
+    @Test
+    void keepsTheOperatorAndItsLibrariesOutOfTheLauncher() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + "operator..", ROOT + "cli..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(ROOT + "operator..", ROOT + "cli..", "software.amazon..", "picocli.."))
+                .check(MAIN);
+    }
 
-@Test
-void usesTheAwsSdkInOnePackage() {
-noClasses().that().resideOutsideOfPackage(ROOT + "operator.aws").should().dependOnClassesThat(resideInAPackage("software.amazon..")).check(MAIN);
-}
+    @Test
+    void usesTheAwsSdkInOnePackage() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "operator.aws")
+                .should()
+                .dependOnClassesThat(resideInAPackage("software.amazon.."))
+                .check(MAIN);
+    }
 
-@Test
-void leavesConsulsProcessToTheLauncher() {
-noClasses().that(resideInAPackage(ROOT + "operator..")).should()
-.dependOnClassesThat(resideInAnyPackage(ROOT + "process", ROOT + "dispatch", ROOT + "watch")).check(MAIN);
-}
+    @Test
+    void leavesConsulsProcessToTheLauncher() {
+        noClasses()
+                .that(resideInAPackage(ROOT + "operator.."))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(ROOT + "process", ROOT + "dispatch", ROOT + "watch"))
+                .check(MAIN);
+    }
 
-@Test
-void givesPoliciesNoClockClientOrFile() {
-noClasses().that().haveNameMatching(".*(Policy|WakeRule)").should().dependOnClassesThat()
-.haveNameMatching(".*(Client|Observer|Agents|Store|Files|InstantSource|\\.Log)").check(MAIN);
-}
+    @Test
+    void givesPoliciesNoClockClientOrFile() {
+        noClasses()
+                .that()
+                .haveNameMatching(".*(Policy|WakeRule)")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Client|Observer|Agents|Store|Files|InstantSource|\\.Log)")
+                .check(MAIN);
+    }
 
-@ParameterizedTest
-@MethodSource("packages")
-void usesOnlyThePackagesBeforeIt(String name) {
-Stream<String> later = packages().dropWhile(other -> !other.equals(name)).skip(1);
-String[] forbidden = Stream.concat(later, Stream.of("cli..")).map(other -> ROOT + other).toArray(String[]::new);
-noClasses().that(resideInAPackage(ROOT + name)).should().dependOnClassesThat(resideInAnyPackage(forbidden)).check(MAIN);
-}
+    @ParameterizedTest
+    @MethodSource("packages")
+    void usesOnlyThePackagesBeforeIt(String name) {
+        Stream<String> later =
+                packages().dropWhile(other -> !other.equals(name)).skip(1);
+        String[] forbidden = Stream.concat(later, Stream.of("cli.."))
+                .map(other -> ROOT + other)
+                .toArray(String[]::new);
+        noClasses()
+                .that(resideInAPackage(ROOT + name))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(forbidden))
+                .check(MAIN);
+    }
 
-@Test void hasNoCycles() {
+    @Test
+    void hasNoCycles() {
         slices().matching(ROOT + "(*)..").should().beFreeOfCycles().check(MAIN);
     }
 

@@ -1,4 +1,5 @@
 package consul.launcher.bench;
+
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -10,13 +10,17 @@ import java.util.List;
 /// The part `drill`: the figures of a move, a deployment and a recovery, as `bin/drill` reports them.
 record Drills(Path root, RealConsul consul) {
 
-    private static final List<String> SCENARIOS = List.of("move", "move-five", "rolling-restart", "majority", "restored");
+    private static final List<String> SCENARIOS =
+            List.of("move", "move-five", "rolling-restart", "majority", "restored");
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     String measure() {
         List<String> arguments = new ArrayList<>();
         SCENARIOS.forEach(scenario -> arguments.addAll(List.of("--scenario", scenario)));
-        String report = Command.of(root.resolve("bin/drill"), arguments).run(LIMIT).exits(0).stdout();
+        String report = Command.of(root.resolve("bin/drill"), arguments)
+                .run(LIMIT)
+                .exits(0)
+                .stdout();
         StringBuilder text = new StringBuilder("""
                 Scenarios of `bin/drill` under continuous writes, one run each, with %s.
 

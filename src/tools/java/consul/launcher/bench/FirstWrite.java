@@ -2,6 +2,7 @@ package consul.launcher.bench;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.LocalCluster.Entrypoint;
 import consul.launcher.testkit.RealConsul;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import consul.launcher.testkit.LocalCluster.Entrypoint;
 
 /// The part `join`: how long a client that starts before its three servers waits for its first write.
 record FirstWrite(Path launcher, RealConsul consul, Path directory) {
@@ -45,7 +45,8 @@ record FirstWrite(Path launcher, RealConsul consul, Path directory) {
     private double seconds(Entrypoint entrypoint) throws IOException, InterruptedException {
         Path home = Files.createTempDirectory(directory, "join");
         try (LocalCluster cluster = new LocalCluster(launcher, consul, home, SERVERS)) {
-            LocalAgent client = start(cluster, entrypoint, LocalAgent.Spec.client("i-0be00000000000010", "127.0.93.10"));
+            LocalAgent client =
+                    start(cluster, entrypoint, LocalAgent.Spec.client("i-0be00000000000010", "127.0.93.10"));
             // The head start is a part of what is measured.
             Thread.sleep(HEAD_START);
             long begin = System.nanoTime();

@@ -1,4 +1,5 @@
 package consul.launcher.bench;
+
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.AwsIsolation;
@@ -47,8 +48,17 @@ final class Limits implements AutoCloseable {
         Limited lost = server(LOST);
         // Nothing runs at the address that the client is to join, so its operator must find the servers.
         Limited client = start(256, instance(CLIENT, "client", 99), "agent");
-        Limited waiter = start(64, Map.of("CONSUL_HTTP_ADDR", SUBNET + CLIENT + ":8500"),
-                "consul-launcher", "wait", "--timeout", "3m", "--", "sh", "-c", "echo waited; exec sleep 600");
+        Limited waiter = start(
+                64,
+                Map.of("CONSUL_HTTP_ADDR", SUBNET + CLIENT + ":8500"),
+                "consul-launcher",
+                "wait",
+                "--timeout",
+                "3m",
+                "--",
+                "sh",
+                "-c",
+                "echo waited; exec sleep 600");
         awaitLog(client, "no leader: joined ");
         awaitLog(waiter, "waited");
 
@@ -80,14 +90,22 @@ final class Limits implements AutoCloseable {
         String address = SUBNET + number;
         ec2.command("launch", "id=" + instanceId(number) + ",address=" + address + ",tag:Role=" + role);
         return new TreeMap<>(Map.of(
-                "AWS_EC2_METADATA_SERVICE_ENDPOINT", ec2.endpoint(address),
-                "AWS_ENDPOINT_URL_EC2", ec2.endpoint(address),
-                "CHECKPOINT_DISABLE", "1",
-                "CONSUL_BIND", "-bind=" + address,
-                "CONSUL_CLIENT", "-client=" + address,
-                "CONSUL_LOCAL_CONFIG", "{\"retry_join\": [\"" + SUBNET + joins + "\"]}",
-                "TAG_KEY", "Role",
-                "TAG_VALUE", "consul"));
+                "AWS_EC2_METADATA_SERVICE_ENDPOINT",
+                ec2.endpoint(address),
+                "AWS_ENDPOINT_URL_EC2",
+                ec2.endpoint(address),
+                "CHECKPOINT_DISABLE",
+                "1",
+                "CONSUL_BIND",
+                "-bind=" + address,
+                "CONSUL_CLIENT",
+                "-client=" + address,
+                "CONSUL_LOCAL_CONFIG",
+                "{\"retry_join\": [\"" + SUBNET + joins + "\"]}",
+                "TAG_KEY",
+                "Role",
+                "TAG_VALUE",
+                "consul"));
     }
 
     private static String instanceId(int number) {
@@ -95,11 +113,16 @@ final class Limits implements AutoCloseable {
     }
 
     private Limited start(int megabytes, Map<String, String> variables, String... command) {
-        List<String> options = new ArrayList<>(List.of("--memory=" + megabytes + "m", "--memory-swap=" + megabytes + "m"));
+        List<String> options =
+                new ArrayList<>(List.of("--memory=" + megabytes + "m", "--memory-swap=" + megabytes + "m"));
         AwsIsolation.withDefaults(variables).forEach((name, value) -> options.add("--env=" + name + "=" + value));
-        String id = docker("run", "--detach", "--network=host", options, image, command).stdout().strip();
+        String id = docker("run", "--detach", "--network=host", options, image, command)
+                .stdout()
+                .strip();
         containers.add(id);
-        String limit = docker("inspect", "--format={{.HostConfig.Memory}}", id).stdout().strip();
+        String limit = docker("inspect", "--format={{.HostConfig.Memory}}", id)
+                .stdout()
+                .strip();
         if (limit.equals("0")) {
             throw new IllegalStateException("this Docker engine can't limit memory");
         }
@@ -107,7 +130,9 @@ final class Limits implements AutoCloseable {
     }
 
     private static void awaitLog(Limited container, String text) {
-        LocalCluster.until(() -> "'" + text + "' in\n" + log(container), () -> log(container).contains(text));
+        LocalCluster.until(
+                () -> "'" + text + "' in\n" + log(container),
+                () -> log(container).contains(text));
     }
 
     private static String log(Limited container) {
@@ -116,7 +141,10 @@ final class Limits implements AutoCloseable {
     }
 
     private static String row(String name, Limited container) {
-        List<String> cgroup = docker("exec", container.id(), "sh", "-c", READ_CGROUP).stdout().lines().toList();
+        List<String> cgroup = docker("exec", container.id(), "sh", "-c", READ_CGROUP)
+                .stdout()
+                .lines()
+                .toList();
         long peak = Long.parseLong(cgroup.get(0)) >> 20;
         return "| %s | %d MiB | %d MiB | %s |\n".formatted(name, container.megabytes(), peak, cgroup.get(1));
     }

@@ -19,17 +19,18 @@ import java.util.regex.Pattern;
 /// figures.
 public final class Main {
 
-    private static final List<String> PARTS = List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet");
+    private static final List<String> PARTS =
+            List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet");
 
-/// Each round of `join` takes a minute.
-private static final int MAX_JOIN_ROUNDS = 5;
+    /// Each round of `join` takes a minute.
+    private static final int MAX_JOIN_ROUNDS = 5;
 
     private Main() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
         Path launcher = Path.of(args[0]);
         RealConsul consul = new RealConsul(Path.of(args[1]));
-Path directory = Path.of(args[3]);
+        Path directory = Path.of(args[3]);
         List<String> parts = new ArrayList<>();
         int rounds = 25;
         Duration idle = Duration.ofMinutes(10);
@@ -39,33 +40,33 @@ Path directory = Path.of(args[3]);
                 case "--rounds" -> rounds = Integer.parseInt(args[++i]);
                 case "--idle" -> idle = Duration.ofSeconds(Long.parseLong(args[++i]));
                 // The table of that part has the delays of the metadata service.
-case "metadata" -> parts.add("start");
-default -> parts.add(args[i]);
+                case "metadata" -> parts.add("start");
+                default -> parts.add(args[i]);
             }
         }
         if (parts.isEmpty() || !PARTS.containsAll(parts)) {
             System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS]");
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
             System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of an hour");
-System.err.println("  limits   containers with the examples' memory limits; four minutes");
-System.err.println("  scale    500 and 5,000 members and instances; a minute");
+            System.err.println("  limits   containers with the examples' memory limits; four minutes");
+            System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
             System.err.println("  join     until a client that starts before its servers can write; five minutes");
-System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
-System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
-System.err.println("  metadata the same as start");
-System.exit(64);
+            System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
+            System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
+            System.err.println("  metadata the same as start");
+            System.exit(64);
         }
         Path document = Path.of(args[2], "docs", "benchmarks.md");
         for (String part : parts) {
             String text = switch (part) {
                 case "start" -> new Starts(launcher, directory).measure(rounds);
                 case "memory" -> Memory.measure(launcher, consul, directory, idle);
-case "limits" -> Limits.measure("consul-launcher-bench");
-case "scale" -> new Scale(launcher, directory).measure();
-case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
-case "drill" -> new Drills(Path.of(args[2]), consul).measure();
-case "fleet" -> new Fleet(launcher, consul, directory).measure();
+                case "limits" -> Limits.measure("consul-launcher-bench");
+                case "scale" -> new Scale(launcher, directory).measure();
+                case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
+                case "drill" -> new Drills(Path.of(args[2]), consul).measure();
+                case "fleet" -> new Fleet(launcher, consul, directory).measure();
                 default -> "What the layers weigh in a registry:\n\n```\n" + System.getenv("BENCH_IMAGE") + "\n```\n";
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";

@@ -1,4 +1,5 @@
 package consul.launcher.bench;
+
 import consul.launcher.mockec2.Api;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -23,8 +24,10 @@ final class Memory {
             throws IOException, InterruptedException {
         try (LocalCluster cluster = new LocalCluster(launcher, consul, directory, ADDRESSES)) {
             Map<String, String> variables = cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", ADDRESSES);
-            LocalAgent agent = cluster.start(LocalAgent.Spec.server("i-0ee00000000000011", ADDRESSES.getFirst()), variables);
-            LocalAgent other = cluster.start(LocalAgent.Spec.server("i-0ee00000000000012", ADDRESSES.getLast()), variables);
+            LocalAgent agent =
+                    cluster.start(LocalAgent.Spec.server("i-0ee00000000000011", ADDRESSES.getFirst()), variables);
+            LocalAgent other =
+                    cluster.start(LocalAgent.Spec.server("i-0ee00000000000012", ADDRESSES.getLast()), variables);
             cluster.awaitFormed();
             Thread.sleep(Duration.ofSeconds(10));
 
@@ -51,7 +54,15 @@ final class Memory {
 
                     Idle, it wakes up %s times a minute and takes %s %% of one core. In exec mode nothing of it is left.
                     The operator has %s MB once it has asked EC2, and ended after each outage.
-                    """.formatted(idle.toSeconds(), OUTAGES, Samples.text(early, 1), Samples.text(late, 1), Samples.text(last, 1), Samples.text(perMinute, 0), Samples.text(percent, 2), operator.text(0));
+                    """.formatted(
+                            idle.toSeconds(),
+                            OUTAGES,
+                            Samples.text(early, 1),
+                            Samples.text(late, 1),
+                            Samples.text(last, 1),
+                            Samples.text(perMinute, 0),
+                            Samples.text(percent, 2),
+                            operator.text(0));
             return text + Main.goal("resident", Math.max(late, last), 60, " MB");
         }
     }
@@ -71,7 +82,9 @@ final class Memory {
         }
         cluster.awaitFormed();
         for (LocalAgent server : List.of(agent, other)) {
-            LocalCluster.until("the operator's end", () -> server.isReady() && ProcessUse.ofOperator(server).isEmpty());
+            LocalCluster.until(
+                    "the operator's end",
+                    () -> server.isReady() && ProcessUse.ofOperator(server).isEmpty());
         }
         return megabytes;
     }

@@ -1,12 +1,13 @@
 package consul.launcher.bench;
+
+import static consul.launcher.testkit.Unchecked.list;
+
 import consul.launcher.testkit.LocalAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-
-import static consul.launcher.testkit.Unchecked.list;
 
 /// What a living process has used, from `/proc`.
 record ProcessUse(Path directory) {
@@ -26,7 +27,8 @@ record ProcessUse(Path directory) {
 
     private static Optional<ProcessUse> jvm(LocalAgent agent, String command) {
         return agent.processes("java").stream()
-                .filter(jvm -> List.of(jvm.info().arguments().orElse(new String[0])).contains(command))
+                .filter(jvm ->
+                        List.of(jvm.info().arguments().orElse(new String[0])).contains(command))
                 .map(jvm -> new ProcessUse(Path.of("/proc", Long.toString(jvm.pid()))))
                 .findFirst();
     }
@@ -62,7 +64,8 @@ record ProcessUse(Path directory) {
     private static double field(Path file, String name) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(line -> line.startsWith(name))
-                .mapToDouble(line -> Double.parseDouble(line.substring(name.length()).replace("kB", "").strip()))
+                .mapToDouble(line -> Double.parseDouble(
+                        line.substring(name.length()).replace("kB", "").strip()))
                 .findFirst()
                 .orElseThrow();
     }

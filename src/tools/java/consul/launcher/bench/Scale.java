@@ -1,4 +1,5 @@
 package consul.launcher.bench;
+
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
@@ -43,7 +44,10 @@ record Scale(Path launcher, Path directory) {
         try (var _ = new CrowdedAgent(SERVER.id(), SERVER.address(), size);
                 LocalCluster cluster = new LocalCluster(launcher, new RealConsul(consul), home, join)) {
             for (int i = 1; i <= size; i++) {
-                cluster.ec2().command("launch", "id=i-0b%015d,address=127.1.%d.%d,tag:Role=consul".formatted(i, i / 250, i % 250 + 1));
+                cluster.ec2()
+                        .command(
+                                "launch",
+                                "id=i-0b%015d,address=127.1.%d.%d,tag:Role=consul".formatted(i, i / 250, i % 250 + 1));
             }
             Map<String, String> variables = cluster.variables("", join);
             variables.put("CONSUL_QUORUM_RECOVERY_CONFIRM", "10s");
@@ -53,7 +57,11 @@ record Scale(Path launcher, Path directory) {
 
             ProcessUse own = ProcessUse.ofLauncher(agent);
             ProcessUse operator = ProcessUse.ofOperator(agent).orElseThrow();
-            return new Samples(List.of(own.processorSeconds(), own.peakMegabytes(), operator.processorSeconds(), operator.peakMegabytes()));
+            return new Samples(List.of(
+                    own.processorSeconds(),
+                    own.peakMegabytes(),
+                    operator.processorSeconds(),
+                    operator.peakMegabytes()));
         }
     }
 

@@ -39,7 +39,9 @@ record BackoffDrill(Stage stage) {
             Stage.require(server.isReady(), "the server stays ready");
             pauses.add(pause);
         }
-        stage.figure("seconds between operators", pauses.stream().map(Duration::toSeconds).toList());
+        stage.figure(
+                "seconds between operators",
+                pauses.stream().map(Duration::toSeconds).toList());
         stage.figure("last pause", pauses.getLast(), LONGEST_PAUSE);
         stage.until("the survey to be done", () -> Files.exists(stage.launcherFile(server, "ledger")));
         Stage.require(server.processes("consul").equals(consul), "Consul was never restarted");

@@ -39,7 +39,8 @@ record Breakpoints(Stage stage, Path directory) {
             methods.addAll(step.methods());
         }
         for (String method : methods) {
-            Stage.require(io(() -> hasMethod(product, method)), "the launcher has " + method + ", which FaultStep names");
+            Stage.require(
+                    io(() -> hasMethod(product, method)), "the launcher has " + method + ", which FaultStep names");
         }
         Path directory = stage.cluster().share("breakpoints");
         Path jar = io(() -> writeAgentJar(directory));
@@ -84,8 +85,10 @@ record Breakpoints(Stage stage, Path directory) {
         try (JarFile jar = new JarFile(product.toFile())) {
             for (JarEntry entry : Collections.list(jar.entries())) {
                 if (entry.getName().endsWith(file)) {
-                    ClassModel type = ClassFile.of().parse(jar.getInputStream(entry).readAllBytes());
-                    return type.methods().stream().anyMatch(each -> each.methodName().equalsString(name));
+                    ClassModel type =
+                            ClassFile.of().parse(jar.getInputStream(entry).readAllBytes());
+                    return type.methods().stream()
+                            .anyMatch(each -> each.methodName().equalsString(name));
                 }
             }
         }

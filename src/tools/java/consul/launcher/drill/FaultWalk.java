@@ -41,8 +41,8 @@ record FaultWalk(Stage stage, Breakpoints breakpoints, ProcessFault fault) {
     private void strike(Outage outage, FaultStep step, Held held) {
         // A Consul that was just started may not have taken its plan in, and then either state would be right.
         if (step.state() == State.NEW) {
-stage.until("Consul to run", held.server()::answers);
-}
+            stage.until("Consul to run", held.server()::answers);
+        }
         stage.note(step.label() + ": " + fault.label());
         fault.strike(stage, held);
 

@@ -52,7 +52,8 @@ final class LargeValueDrill {
         writeAndLoseOthers(survivor, "automatic");
         stage.until(
                 "a recovery, or a panic",
-                () -> survivor.log().contains("recovered by plan") || survivor.log().contains("panic: "));
+                () -> survivor.log().contains("recovered by plan")
+                        || survivor.log().contains("panic: "));
         Stage.require(!survivor.log().contains("panic: "), "Consul takes the plan in without a panic");
         replaceOthers(survivor, "automatic");
     }
@@ -67,7 +68,10 @@ final class LargeValueDrill {
 
     /// Consul dies of the plan once. The quorum comes back as the log advises: by servers with the dead voters' ids.
     private void withoutSnapshot(LocalAgent survivor) {
-        List<String> deadIds = stage.servers().stream().filter(agent -> agent != survivor).map(LargeValueDrill::nodeId).toList();
+        List<String> deadIds = stage.servers().stream()
+                .filter(agent -> agent != survivor)
+                .map(LargeValueDrill::nodeId)
+                .toList();
         long appliedBefore = stage.applied();
         writeAndLoseOthers(survivor, "no-snapshot");
         stage.awaitLog(survivor, "the token needs acl = \"write\"");
@@ -90,8 +94,9 @@ final class LargeValueDrill {
     }
 
     private void writeAndLoseOthers(LocalAgent survivor, String key) {
-        stage.until("a complete log on " + survivor, () -> read(stage.launcherFile(survivor, "ledger"))
-                .contains("\ncomplete "));
+        stage.until(
+                "a complete log on " + survivor,
+                () -> read(stage.launcherFile(survivor, "ledger")).contains("\ncomplete "));
         put("/v1/kv/large/" + key, VALUE);
         awaitValue(survivor, key);
         for (LocalAgent agent : stage.servers()) {
@@ -127,6 +132,7 @@ final class LargeValueDrill {
     }
 
     private static String nodeId(LocalAgent agent) {
-        return read(Path.of(agent.environment().get("CONSUL_DATA_DIR"), "node-id")).strip();
+        return read(Path.of(agent.environment().get("CONSUL_DATA_DIR"), "node-id"))
+                .strip();
     }
 }

@@ -1,6 +1,5 @@
 package consul.launcher.drill;
 
-import java.util.concurrent.ConcurrentHashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import consul.launcher.testkit.RealConsul;
@@ -11,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -28,13 +27,13 @@ public final class Main {
         boolean defaults = false;
         boolean check = false;
         boolean hooks = true;
-int times = 1;
+        int times = 1;
         for (int i = 3; i < args.length; i++) {
             String argument = args[i];
             String value = i + 1 < args.length ? args[i + 1] : "";
             switch (argument) {
                 case "--all" -> scenarios.addAll(Scenario.losses());
-case "--faults" -> scenarios.addAll(Scenario.faults());
+                case "--faults" -> scenarios.addAll(Scenario.faults());
                 case "--defaults" -> defaults = true;
                 case "--check" -> check = true;
                 case "--without" -> hooks = false;
@@ -46,68 +45,69 @@ case "--faults" -> scenarios.addAll(Scenario.faults());
                     i++;
                 }
                 case "--times" -> {
-if (!value.matches("[1-9][0-9]?")) {
-usage();
-}
-times = Integer.parseInt(value);
-i++;
-}
-default -> usage();
+                    if (!value.matches("[1-9][0-9]?")) {
+                        usage();
+                    }
+                    times = Integer.parseInt(value);
+                    i++;
+                }
+                default -> usage();
             }
         }
         List<Scenario> chosen = scenarios.isEmpty()
                 ? List.of(Scenario.MAJORITY)
                 : scenarios.stream().distinct().toList();
         List<Run> runs = new ArrayList<>();
-for (Scenario scenario : chosen) {
-for (int repetition = 0; repetition < times; repetition++) {
-runs.add(new Run(scenario, repetition, defaults || scenario.measuresWrites(), hooks));
-}
-}
-Map<Run, String> results = playAll(runs, Path.of(args[0]), new RealConsul(Path.of(args[1])), Path.of(args[2]));
-System.out.println();
-int exitCode = 0;
-for (Run run : runs) {
-String result = results.getOrDefault(run, "FAILED");
-System.out.println(String.format("%-17s %s", run.label(), result));
-if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
-exitCode = 1;
-}
-}
-System.exit(exitCode);
-}
+        for (Scenario scenario : chosen) {
+            for (int repetition = 0; repetition < times; repetition++) {
+                runs.add(new Run(scenario, repetition, defaults || scenario.measuresWrites(), hooks));
+            }
+        }
+        Map<Run, String> results = playAll(runs, Path.of(args[0]), new RealConsul(Path.of(args[1])), Path.of(args[2]));
+        System.out.println();
+        int exitCode = 0;
+        for (Run run : runs) {
+            String result = results.getOrDefault(run, "FAILED");
+            System.out.println(String.format("%-17s %s", run.label(), result));
+            if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
+                exitCode = 1;
+            }
+        }
+        System.exit(exitCode);
+    }
 
-/// Plays several at once, since each mostly waits.
-private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
-Map<Run, String> results = new ConcurrentHashMap<>();
-try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
-for (Run run : runs) {
-threads.execute(() -> {
-ByteArrayOutputStream text = new ByteArrayOutputStream();
-PrintStream out = runs.size() == 1 ? System.out : new PrintStream(text, true, UTF_8);
-results.put(run, play(run, launcher, consul, directory, out));
-System.out.print(text.toString(UTF_8));
-});
-}
-}
-return results;
-}
+    /// Plays several at once, since each mostly waits.
+    private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
+        Map<Run, String> results = new ConcurrentHashMap<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
+            for (Run run : runs) {
+                threads.execute(() -> {
+                    ByteArrayOutputStream text = new ByteArrayOutputStream();
+                    PrintStream out = runs.size() == 1 ? System.out : new PrintStream(text, true, UTF_8);
+                    results.put(run, play(run, launcher, consul, directory, out));
+                    System.out.print(text.toString(UTF_8));
+                });
+            }
+        }
+        return results;
+    }
 
-/// The scenarios of `--faults` have few servers and hardly write, so all of them fit.
-private static int sideBySide(List<Run> runs) {
-boolean onlyFaults = runs.stream().map(Run::scenario).allMatch(Scenario.faults()::contains);
-return onlyFaults ? Scenario.faults().size() : SIDE_BY_SIDE;
-}
+    /// The scenarios of `--faults` have few servers and hardly write, so all of them fit.
+    private static int sideBySide(List<Run> runs) {
+        boolean onlyFaults = runs.stream().map(Run::scenario).allMatch(Scenario.faults()::contains);
+        return onlyFaults ? Scenario.faults().size() : SIDE_BY_SIDE;
+    }
 
     private static Scenario usage() {
-        System.err.println("usage: bin/drill [--all | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
-System.err.println("  --all       the scenarios in which instances are lost or replaced");
-System.err.println("  --faults    those in which the operator or the launcher fails, from recovery-kill on");
+        System.err.println(
+                "usage: bin/drill [--all | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
+        System.err.println("  --all       the scenarios in which instances are lost or replaced");
+        System.err.println("  --faults    those in which the operator or the launcher fails, from recovery-kill on");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");
         System.err.println("  --times N   plays each scenario N times, 99 at most");
-System.err.println("scenarios:");
+        System.err.println("scenarios:");
         for (Scenario scenario : Scenario.values()) {
             System.err.println(String.format("  %-17s %s", scenario.label(), scenario.what()));
         }
@@ -117,8 +117,8 @@ System.err.println("scenarios:");
 
     /// `ok` with figures, or what failed.
     static String play(Run run, Path launcher, RealConsul consul, Path directory, PrintStream out) {
-out.println("\n" + run.label() + ": " + run.scenario().what());
-Stage stage = new Stage(launcher, consul, directory.resolve(run.label()), run, out);
+        out.println("\n" + run.label() + ": " + run.scenario().what());
+        Stage stage = new Stage(launcher, consul, directory.resolve(run.label()), run, out);
         // Told to stop, it leaves no agent behind.
         Thread stop = new Thread(stage::close);
         Runtime.getRuntime().addShutdownHook(stop);

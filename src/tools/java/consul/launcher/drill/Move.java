@@ -46,7 +46,9 @@ record Move(Stage stage) {
     }
 
     private Set<String> names() {
-        return stage.servers().getFirst().members().stream().map(LocalAgent.Member::node).collect(Collectors.toSet());
+        return stage.servers().getFirst().members().stream()
+                .map(LocalAgent.Member::node)
+                .collect(Collectors.toSet());
     }
 
     /// A server's log goes on across its restarts.

@@ -39,8 +39,9 @@ final class OwnNamesDrill {
         LocalAgent adopted = stage.restart(official);
         stage.awaitLog(survivor, "quorum recovery now covers every server");
         stage.awaitVoters(survivor, 3);
-        stage.until("a complete log on " + survivor, () -> read(stage.launcherFile(survivor, "ledger"))
-                .contains("\ncomplete "));
+        stage.until(
+                "a complete log on " + survivor,
+                () -> read(stage.launcherFile(survivor, "ledger")).contains("\ncomplete "));
 
         stage.lose(moved, "terminate");
         stage.lose(adopted, "terminate");
@@ -57,14 +58,16 @@ final class OwnNamesDrill {
     private void restoreCluster(Path store) {
         stage.until("the servers' instances in the store", () -> {
             String marker = read(store.resolve("cluster"));
-            return stage.servers().stream().allMatch(agent -> marker.contains(agent.spec().id()));
+            return stage.servers().stream()
+                    .allMatch(agent -> marker.contains(agent.spec().id()));
         });
         stage.endWrites();
         stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
         LocalAgent first = launch("stack-1");
         launch("stack-2");
         launch("stack-3");
-        stage.until("the data on " + first, () -> first.get("/v1/kv/drill/?keys").isPresent());
+        stage.until(
+                "the data on " + first, () -> first.get("/v1/kv/drill/?keys").isPresent());
         stage.note("the new cluster has the data of the lost one");
     }
 

@@ -50,8 +50,7 @@ record Replacement(Stage stage) {
         }
         if (stage.hasHooks()) {
             stage.awaitVoters(stage.servers().getFirst(), servers);
-            boolean elects =
-                    old.stream().anyMatch(agent -> agent.log().contains("leadership not handed over"));
+            boolean elects = old.stream().anyMatch(agent -> agent.log().contains("leadership not handed over"));
             stage.figure(
                     "longest time without a write",
                     stage.writes().longestGap(),

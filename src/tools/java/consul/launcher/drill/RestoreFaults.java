@@ -78,6 +78,8 @@ final class RestoreFaults implements FaultWalk.Outage {
     }
 
     private List<Path> snapshots() {
-        return list(store).stream().filter(file -> file.toString().endsWith(".snap")).toList();
+        return list(store).stream()
+                .filter(file -> file.toString().endsWith(".snap"))
+                .toList();
     }
 }

@@ -2,7 +2,6 @@ package consul.launcher.drill;
 
 import consul.launcher.testkit.LocalAgent;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 
 /// Plays a deployment under writes: each server in turn is stopped by TERM and started again with its data.
@@ -14,10 +13,10 @@ record RollingRestart(Stage stage) {
     private static final Duration LONGEST_GAP = Duration.ofSeconds(1);
 
     /// The first deployment stops servers of the official script, the second those of the launcher.
-void play() {
-stage.formByScript();
-stage.useLauncher();
-stage.figure(GAP + ", with the script", restartAll());
+    void play() {
+        stage.formByScript();
+        stage.useLauncher();
+        stage.figure(GAP + ", with the script", restartAll());
         Duration gap = restartAll();
         if (stage.servers().getFirst().canTransferLeadership()) {
             stage.figure(GAP, gap, LONGEST_GAP);

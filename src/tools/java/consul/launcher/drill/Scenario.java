@@ -1,6 +1,5 @@
 package consul.launcher.drill;
 
-import java.util.EnumSet;
 import static consul.launcher.testkit.Unchecked.read;
 
 import consul.launcher.drill.Replacement.Order;
@@ -9,6 +8,7 @@ import consul.launcher.testkit.Running;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,9 +30,9 @@ enum Scenario {
     ONE_BY_ONE("3 servers, each terminated and replaced in turn, as by an instance refresh: nothing is done"),
     ROLLING_RESTART("3 servers, each stopped and started again in turn, as by a deployment: writes go on"),
     MOVE("3 servers of the official script get the launcher in turn: each keeps its name and its vote"),
-MOVE_FIVE("the same with 5 servers"),
-MOVE_BACK("3 servers of the launcher get the official script in turn, with -node: each keeps its vote"),
-FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
+    MOVE_FIVE("the same with 5 servers"),
+    MOVE_BACK("3 servers of the launcher get the official script in turn, with -node: each keeps its vote"),
+    FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
     FIVE_BY_HAND("5 servers, 3 terminated: the same plan on both survivors, applied by hand on one"),
     CLIENTS("a client whose every server was replaced finds the new ones"),
     OWN_NAMES("3 servers with names of their own, one without a launcher at first: recovered, then restored"),
@@ -87,10 +87,10 @@ FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other fol
 
     int servers() {
         return switch (this) {
-case RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
-case RECOVERY_KILL, RECOVERY_HANG_1, RECOVERY_HANG_2, RECOVERY_BLOCKED, RECOVERY_LAUNCHER -> 2;
-default -> name().contains("FIVE") ? 5 : 3;
-};
+            case RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
+            case RECOVERY_KILL, RECOVERY_HANG_1, RECOVERY_HANG_2, RECOVERY_BLOCKED, RECOVERY_LAUNCHER -> 2;
+            default -> name().contains("FIVE") ? 5 : 3;
+        };
     }
 
     /// Whether an autoscaling group with lifecycle hooks replaces the servers.
@@ -99,11 +99,11 @@ default -> name().contains("FIVE") ? 5 : 3;
     }
 
     /// Whether it measures how long writes stop, which needs Consul's default timing.
-boolean measuresWrites() {
-return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
-}
+    boolean measuresWrites() {
+        return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
+    }
 
-/// Variables of every launcher, instead of the usual ones.
+    /// Variables of every launcher, instead of the usual ones.
     Map<String, String> variables() {
         return switch (this) {
             case LATE -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5s");
@@ -113,10 +113,10 @@ return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(thi
     }
 
     void play(Stage stage) {
-if (faults().contains(this)) {
-playFaults(stage);
-return;
-}
+        if (faults().contains(this)) {
+            playFaults(stage);
+            return;
+        }
         if (compareTo(LIFETIME) > 0) {
             try (SnapshotDrill drill = new SnapshotDrill(stage)) {
                 drill.play(this);
@@ -124,35 +124,36 @@ return;
             return;
         }
         switch (this) {
-case OWN_NAMES -> new OwnNamesDrill(stage).play();
-case LARGE_VALUE -> new LargeValueDrill(stage).play();
-case ROLLING_RESTART -> new RollingRestart(stage).play();
-case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
-default -> playOnNewCluster(stage);
-}
-}
+            case OWN_NAMES -> new OwnNamesDrill(stage).play();
+            case LARGE_VALUE -> new LargeValueDrill(stage).play();
+            case ROLLING_RESTART -> new RollingRestart(stage).play();
+            case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
+            default -> playOnNewCluster(stage);
+        }
+    }
 
-/// Each hang lasts 30 s, and the backoff grows to a minute, so two scenarios share the hangs of a recovery.
-private void playFaults(Stage stage) {
-List<FaultStep> all = FaultStep.FIRST_COPY.through(FaultStep.RESUMED_VERIFICATION);
-List<FaultStep> early = FaultStep.FIRST_COPY.through(FaultStep.LAST_COPY);
-List<FaultStep> late = all.subList(early.size(), all.size());
-switch (this) {
-case RECOVERY_KILL -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_KILLED, all);
-case RECOVERY_HANG_1 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, early);
-case RECOVERY_HANG_2 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, late);
-case RECOVERY_BLOCKED -> new RecoveryFaults(stage).play(ProcessFault.THREAD_BLOCKED, List.of(FaultStep.BEFORE_START));
-case RECOVERY_LAUNCHER -> new RecoveryFaults(stage).play(ProcessFault.LAUNCHER_KILLED, all);
-case RESTORE_KILL -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_KILLED);
-case RESTORE_HANG -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_FROZEN);
-case RESTORE_LAUNCHER -> new RestoreFaults(stage, servers()).play(ProcessFault.LAUNCHER_KILLED);
-case BACKOFF -> new BackoffDrill(stage).play();
-default -> throw new IllegalStateException(label());
-}
-}
+    /// Each hang lasts 30 s, and the backoff grows to a minute, so two scenarios share the hangs of a recovery.
+    private void playFaults(Stage stage) {
+        List<FaultStep> all = FaultStep.FIRST_COPY.through(FaultStep.RESUMED_VERIFICATION);
+        List<FaultStep> early = FaultStep.FIRST_COPY.through(FaultStep.LAST_COPY);
+        List<FaultStep> late = all.subList(early.size(), all.size());
+        switch (this) {
+            case RECOVERY_KILL -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_KILLED, all);
+            case RECOVERY_HANG_1 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, early);
+            case RECOVERY_HANG_2 -> new RecoveryFaults(stage).play(ProcessFault.OPERATOR_FROZEN, late);
+            case RECOVERY_BLOCKED ->
+                new RecoveryFaults(stage).play(ProcessFault.THREAD_BLOCKED, List.of(FaultStep.BEFORE_START));
+            case RECOVERY_LAUNCHER -> new RecoveryFaults(stage).play(ProcessFault.LAUNCHER_KILLED, all);
+            case RESTORE_KILL -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_KILLED);
+            case RESTORE_HANG -> new RestoreFaults(stage, servers()).play(ProcessFault.OPERATOR_FROZEN);
+            case RESTORE_LAUNCHER -> new RestoreFaults(stage, servers()).play(ProcessFault.LAUNCHER_KILLED);
+            case BACKOFF -> new BackoffDrill(stage).play();
+            default -> throw new IllegalStateException(label());
+        }
+    }
 
-private void playOnNewCluster(Stage stage) {
-stage.form(servers());
+    private void playOnNewCluster(Stage stage) {
+        stage.form(servers());
         switch (this) {
             case MINORITY -> minority(stage);
             case MAJORITY -> majority(stage);
@@ -279,8 +280,8 @@ stage.form(servers());
     private static void newcomer(Stage stage) {
         List<LocalAgent> old = stage.servers();
         LocalAgent first = stage.launch();
-        stage.until("data on " + first, () -> first.get("/v1/kv/drill/?keys&stale")
-                .isPresent());
+        stage.until(
+                "data on " + first, () -> first.get("/v1/kv/drill/?keys&stale").isPresent());
         old.forEach(agent -> stage.lose(agent, "terminate"));
         Instant lost = Instant.now();
         stage.launch();

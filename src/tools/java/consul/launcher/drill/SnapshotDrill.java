@@ -96,8 +96,11 @@ final class SnapshotDrill implements AutoCloseable {
         old.subList(0, 2).forEach(agent -> stage.lose(agent, "terminate"));
         stage.awaitNoLeader(old.getLast());
         LocalAgent first = stage.launch();
-        stage.until("the new server to see the old one", () -> first.members().stream()
-                .anyMatch(member -> member.node().equals(old.getLast().spec().id())));
+        stage.until(
+                "the new server to see the old one",
+                () -> first.members().stream()
+                        .anyMatch(member ->
+                                member.node().equals(old.getLast().spec().id())));
         stage.lose(old.getLast(), "terminate");
         Instant lost = Instant.now();
         stage.launch();

@@ -1,7 +1,5 @@
 package consul.launcher.drill;
 
-import java.util.Optional;
-import java.util.function.Function;
 import static consul.launcher.testkit.Unchecked.io;
 import static consul.launcher.testkit.Unchecked.read;
 
@@ -19,9 +17,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// The servers of one scenario, on addresses of its own, and what happened to them when.
@@ -48,17 +48,17 @@ final class Stage implements AutoCloseable {
     private String configuration = "";
     private int next = FIRST;
 
-/// While servers are started by the official script: the node name of each.
-private Optional<Function<LocalAgent.Spec, String>> scriptNames = Optional.empty();
+    /// While servers are started by the official script: the node name of each.
+    private Optional<Function<LocalAgent.Spec, String>> scriptNames = Optional.empty();
 
     /// @param directory is created, and gets the agents' data and logs
     /// @param out for the timeline
-Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
-this.scenario = run.scenario();
-this.defaults = run.defaults();
-this.replaces = scenario.isReplacement();
-this.hooks = run.hooks();
-this.out = out;
+    Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
+        this.scenario = run.scenario();
+        this.defaults = run.defaults();
+        this.replaces = scenario.isReplacement();
+        this.hooks = run.hooks();
+        this.out = out;
         io(() -> Files.createDirectories(directory));
         subnet = run.subnet();
         cluster = new LocalCluster(launcher, consul, directory, addresses(FIRST, FIRST + scenario.servers() - 1));
@@ -93,11 +93,11 @@ this.out = out;
 
     void figure(String name, Instant from, Instant to) {
         figure(name, Duration.between(from, to));
-}
+    }
 
-void figure(String name, Duration time) {
-figure(name, String.format("%.1f s", time.toMillis() / 1000.0));
-}
+    void figure(String name, Duration time) {
+        figure(name, String.format("%.1f s", time.toMillis() / 1000.0));
+    }
 
     /// For how long an instance is `shutting-down` before it is `terminated`: 45 s is usual.
     private int shuttingDown() {
@@ -141,26 +141,26 @@ figure(name, String.format("%.1f s", time.toMillis() / 1000.0));
     }
 
     /// Forms the cluster by the official script, with host names as node names. They are passed by `-node`, since all
-/// servers share one host here. The launcher never gets that flag.
-void formByScript() {
-useScript(spec -> "ip-" + spec.address().replace('.', '-'));
-for (int i = 0; i < scenario.servers(); i++) {
-launch();
-}
-awaitVoters(servers.getFirst(), scenario.servers());
-until("writes", () -> writes.acknowledged() > 20);
-}
+    /// servers share one host here. The launcher never gets that flag.
+    void formByScript() {
+        useScript(spec -> "ip-" + spec.address().replace('.', '-'));
+        for (int i = 0; i < scenario.servers(); i++) {
+            launch();
+        }
+        awaitVoters(servers.getFirst(), scenario.servers());
+        until("writes", () -> writes.acknowledged() > 20);
+    }
 
-/// Starts servers by the official script from now on.
-void useScript(Function<LocalAgent.Spec, String> nodeName) {
-scriptNames = Optional.of(nodeName);
-}
+    /// Starts servers by the official script from now on.
+    void useScript(Function<LocalAgent.Spec, String> nodeName) {
+        scriptNames = Optional.of(nodeName);
+    }
 
-void useLauncher() {
-scriptNames = Optional.empty();
-}
+    void useLauncher() {
+        scriptNames = Optional.empty();
+    }
 
-void writeToReadyServersOnly() {
+    void writeToReadyServersOnly() {
         writes.awaitReadiness();
     }
 
@@ -233,10 +233,11 @@ void writeToReadyServersOnly() {
         all.putAll(scenario.variables());
         all.putAll(variables);
         if (scriptNames.isEmpty()) {
-return cluster.start(spec, all);
-}
-String node = "-node=" + scriptNames.get().apply(spec);
-return cluster.start(Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstrap-expect=" + scenario.servers(), node));
+            return cluster.start(spec, all);
+        }
+        String node = "-node=" + scriptNames.get().apply(spec);
+        return cluster.start(
+                Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstrap-expect=" + scenario.servers(), node));
     }
 
     boolean hasHooks() {

@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 /// @param launch name of the hook for new instances; empty if there is none, as `termination`
 /// @param timeout after which an action without a heartbeat is over
 /// @param waiting the open actions, by instance
-record AutoScalingGroup(
-        String name, String launch, String termination, Duration timeout, Map<String, Action> waiting) {
+record AutoScalingGroup(String name, String launch, String termination, Duration timeout, Map<String, Action> waiting) {
 
     private static final Pattern SCOPE =
             Pattern.compile("AWS4-HMAC-SHA256 .*Credential=[^/]+/\\d{8}/[^/]+/autoscaling/aws4_request.*");
@@ -63,7 +62,8 @@ record AutoScalingGroup(
                 .filter(group -> group.name.equals(name))
                 .findFirst()
                 .map(group -> group.answer(parameters))
-                .orElseGet(() -> invalid("AutoScalingGroup name not found - AutoScalingGroup '" + name + "' not found"));
+                .orElseGet(
+                        () -> invalid("AutoScalingGroup name not found - AutoScalingGroup '" + name + "' not found"));
     }
 
     private Answer answer(Map<String, String> parameters) {

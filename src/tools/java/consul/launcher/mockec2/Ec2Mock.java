@@ -71,7 +71,8 @@ public final class Ec2Mock implements AutoCloseable {
         loopbackOnly = options.listen().isEmpty();
         servers.add(HttpServer.create(address(options, options.port()), BACKLOG));
         if (options.keyStore().isPresent()) {
-            servers.add(https(address(options, options.httpsPort()), options.keyStore().get()));
+            servers.add(https(
+                    address(options, options.httpsPort()), options.keyStore().get()));
         }
         for (HttpServer server : servers) {
             server.setExecutor(threads);
@@ -164,8 +165,8 @@ public final class Ec2Mock implements AutoCloseable {
 
     /// Changes what the mock plays.
     ///
-    /// @param name `launch`, `terminate`, `stop`, `start` or `notice` for an instance, `task`, `group` for an autoscaling
-    ///     group, `fault`, or `clear` for an end of all faults
+    /// @param name `launch`, `terminate`, `stop`, `start` or `notice` for an instance, `task`, `group` for an
+    ///     autoscaling group, `fault`, or `clear` for an end of all faults
     /// @param attributes `id=i-1,address=127.0.0.11` for example
     /// @throws IllegalArgumentException when it can't be obeyed
     public void command(String name, String attributes) {

@@ -38,15 +38,15 @@ public final class LocalCluster implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     /// What starts an agent.
-public enum Entrypoint {
-LAUNCHER,
-/// The stand-in for the official image's script, which reads none of the launcher's variables.
-SCRIPT
-}
+    public enum Entrypoint {
+        LAUNCHER,
+        /// The stand-in for the official image's script, which reads none of the launcher's variables.
+        SCRIPT
+    }
 
-private static final Path SCRIPT = Path.of("bin/lib/stand-in/docker-entrypoint.sh");
+    private static final Path SCRIPT = Path.of("bin/lib/stand-in/docker-entrypoint.sh");
 
-private final Path launcher;
+    private final Path launcher;
     private final RealConsul consul;
     private final Path directory;
     private final List<String> join;
@@ -175,11 +175,12 @@ private final Path launcher;
     /// @param more variables beside or instead of the usual ones
     /// @param arguments behind `agent`
     public LocalAgent start(LocalAgent.Spec spec, Map<String, String> more, String... arguments) {
-return start(Entrypoint.LAUNCHER, spec, more, List.of(arguments));
-}
+        return start(Entrypoint.LAUNCHER, spec, more, List.of(arguments));
+    }
 
-/// As above, by either entrypoint.
-public synchronized LocalAgent start(Entrypoint entrypoint, LocalAgent.Spec spec, Map<String, String> more, List<String> arguments) {
+    /// As above, by either entrypoint.
+    public synchronized LocalAgent start(
+            Entrypoint entrypoint, LocalAgent.Spec spec, Map<String, String> more, List<String> arguments) {
         if (closed) {
             throw new IllegalStateException("the cluster is closed");
         }
@@ -195,7 +196,7 @@ public synchronized LocalAgent start(Entrypoint entrypoint, LocalAgent.Spec spec
             io(() -> Files.createDirectories(Path.of(environment.get(directory))));
         }
         List<Object> program = entrypoint == Entrypoint.LAUNCHER ? List.of(launcher, "run") : List.of("sh", SCRIPT);
-// Under nohup, or in the background, it would ignore some signals.
+        // Under nohup, or in the background, it would ignore some signals.
         Running process = Command.of("env", "--default-signal", program, "agent", arguments)
                 .without("")
                 .with(environment)

@@ -38,7 +38,11 @@ public final class S3Server implements AutoCloseable {
     /// @param home an empty directory
     /// @param address on loopback
     public static S3Server start(Path home, String address, String bucket) {
-        String classPath = Command.of("bin/lib/s3proxy").allowingDownloads().run(FETCH).exits(0).stdout();
+        String classPath = Command.of("bin/lib/s3proxy")
+                .allowingDownloads()
+                .run(FETCH)
+                .exits(0)
+                .stdout();
         Path buckets = home.resolve("buckets");
         Path settings = home.resolve("s3proxy.conf");
         Path logging = home.resolve("logback.xml");

@@ -1,8 +1,8 @@
 package consul.launcher.operator.snapshot;
-import consul.launcher.config.Variables;
 
 import consul.launcher.config.Environment;
 import consul.launcher.config.FileErrors;
+import consul.launcher.config.Variables;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

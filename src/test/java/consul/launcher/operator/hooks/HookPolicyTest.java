@@ -3,7 +3,7 @@ package consul.launcher.operator.hooks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.consul.AutopilotServer;
-import consul.launcher.operator.aws.AutoScalingClient.Operation;
+import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.protocol.Need;
 import java.time.Duration;

@@ -8,9 +8,9 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Health;
-import consul.launcher.operator.aws.AutoScalingClient;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
+import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.protocol.Duty;
 import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
@@ -54,7 +54,7 @@ final class HookTaskTest {
         return driver;
     }
 
-    private boolean send(AutoScalingClient.Operation operation, String hook) throws AwsException {
+    private boolean send(LifecycleActions.Operation operation, String hook) throws AwsException {
         sent.add(operation + " " + hook);
         if (denied) {
             throw new AwsException(Kind.DENIED, "autoscaling:CompleteLifecycleAction", "denied; allow it");

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /// The lifecycle actions of this instance's autoscaling group. Calls block, and are thread-safe. The first one loads
 /// the AWS SDK. <https://docs.aws.amazon.com/autoscaling/ec2/APIReference/API_CompleteLifecycleAction.html>
-public final class AutoScalingClient {
+public final class LifecycleActions {
 
     /// What can be done about an open lifecycle action.
     public enum Operation {
@@ -29,7 +29,7 @@ public final class AutoScalingClient {
     private Optional<String> group;
 
     /// @param ec2 knows the group, if the settings don't
-    public AutoScalingClient(Settings settings, Supplier<Identity> identity, Ec2InstanceLookup ec2) {
+    public LifecycleActions(Settings settings, Supplier<Identity> identity, Ec2InstanceLookup ec2) {
         this(
                 settings.hooks().group(),
                 identity,
@@ -37,7 +37,7 @@ public final class AutoScalingClient {
                 () -> AutoScalingApi.open(settings, AwsService.regionOf(settings, identity)));
     }
 
-    AutoScalingClient(
+    LifecycleActions(
             Optional<String> group,
             Supplier<Identity> identity,
             Ec2InstanceLookup ec2,
@@ -94,7 +94,9 @@ public final class AutoScalingClient {
             group = switch (ec2.byIds(List.of(instance), Ec2Client.TIMEOUT)) {
                 case AwsFailure failure -> throw new AwsException(failure);
                 case Instances found ->
-                    found.all().isEmpty() ? Optional.empty() : found.all().getFirst().group();
+                    found.all().isEmpty()
+                            ? Optional.empty()
+                            : found.all().getFirst().group();
             };
         }
         if (group.isEmpty()) {

@@ -10,9 +10,9 @@ import consul.launcher.config.Origin;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
-import consul.launcher.operator.aws.AutoScalingClient.Operation;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
+import consul.launcher.operator.aws.LifecycleActions.Operation;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 
-final class AutoScalingClientTest {
+final class LifecycleActionsTest {
 
     @AutoClose
     private final ScriptedEc2 api = new ScriptedEc2();
@@ -38,8 +38,8 @@ final class AutoScalingClientTest {
     private static final Identity IDENTITY = Identity.unknown()
             .withNodeMeta("instance-id", new Sourced<>("i-0123456789abcdef0", Origin.metadata("the test")));
 
-    private final AutoScalingClient client =
-            new AutoScalingClient(Optional.of("servers"), () -> IDENTITY, api.client(), () -> http);
+    private final LifecycleActions client =
+            new LifecycleActions(Optional.of("servers"), () -> IDENTITY, api.client(), () -> http);
 
     private static String response(String action) {
         return "<" + action + "Response xmlns=\"http://autoscaling.amazonaws.com/doc/2011-01-01/\"><" + action
