@@ -4,6 +4,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.ResourceLimits;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
+import consul.launcher.launch.Preload;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class Main {
 
     private static int run(List<String> arguments) {
         try {
+            Preload.start();
             return new Launcher(LauncherContext.real(new Environment(System.getenv()))).run(arguments);
         } catch (Error e) {
             // The log itself couldn't be set up: it opens its jars and the time zones.

@@ -69,6 +69,17 @@ public record Variable<T>(
         return problem("is '" + UrlMasker.of(text) + "'");
     }
 
+    /// The name identifies a variable.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Variable<?> variable && name.equals(variable.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     @Override
     public String toString() {
         return name;

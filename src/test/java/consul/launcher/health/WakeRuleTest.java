@@ -12,7 +12,6 @@ import consul.launcher.health.Health.Servers;
 import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Need.Cause;
-/// An agent in a cluster of three servers.
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// An agent in a cluster of three servers.
 final class WakeRuleTest {
 
     private static final Instant START = Instant.EPOCH;
