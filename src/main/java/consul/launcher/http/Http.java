@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import javax.net.ssl.SSLException;
 import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Interceptor;
@@ -192,7 +193,7 @@ public final class Http {
 
     private static Response responseOf(Call call) throws IOException {
         try {
-            return call.execute();
+            return execute(call);
         } catch (IllegalStateException e) {
             // okhttp throws this for a negative status code.
             throw new ProtocolException(e.getMessage());
@@ -225,6 +226,21 @@ public final class Http {
             try (InputStream in = Files.newInputStream(file)) {
                 copy(in, sink.outputStream(), progress);
             }
+        }
+    }
+
+    /// Executes a call. If a host has several addresses, okhttp throws the failure of the first. A failed TLS handshake
+    /// at another one tells more, and is thrown instead.
+    public static Response execute(Call call) throws IOException {
+        try {
+            return call.execute();
+        } catch (IOException e) {
+            for (Throwable other : e.getSuppressed()) {
+                if (other instanceof SSLException handshake) {
+                    throw handshake;
+                }
+            }
+            throw e;
         }
     }
 }

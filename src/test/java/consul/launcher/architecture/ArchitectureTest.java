@@ -91,7 +91,7 @@ final class ArchitectureTest {
                 .haveNameMatching(".*(Policy|WakeRule)")
                 .should()
                 .dependOnClassesThat()
-                .haveNameMatching(".*(Client|Observer|Agents|Store|Files|InstantSource|\\.Log)")
+                .haveNameMatching(".*(Client|Observer|Agents|SnapshotStore|Files|InstantSource|\\.Log)")
                 .check(MAIN);
     }
 

@@ -1,4 +1,5 @@
 package consul.launcher.operator.aws;
+import consul.launcher.http.Http;
 
 import consul.launcher.config.Proxies;
 import consul.launcher.config.Settings;
@@ -130,7 +131,7 @@ final class AwsHttp implements SdkHttpClient {
             public HttpExecuteResponse call() throws IOException {
                 // An idle connection may have been dropped on the way, which would cost an attempt.
                 client.connectionPool().evictAll();
-                return toSdk(call.execute());
+                return toSdk(Http.execute(call));
             }
 
             @Override
