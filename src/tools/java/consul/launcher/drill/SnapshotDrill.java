@@ -63,6 +63,10 @@ final class SnapshotDrill implements AutoCloseable {
             stage.set("CONSUL_HTTP_TOKEN", "drill");
         }
         stage.writeToReadyServersOnly();
+        if (scenario == Scenario.SHARED_STORE) {
+            shared();
+            return;
+        }
         stage.form(3);
         int kept = awaitSnapshotOfWrites();
         switch (scenario) {
@@ -70,7 +74,6 @@ final class SnapshotDrill implements AutoCloseable {
             case STORE_DOWN -> storeDown(kept);
             case TORN_SNAPSHOT -> torn();
             case FOREIGN_SNAPSHOT -> foreign();
-            case SHARED_STORE -> shared();
             case RESTORED_IN_TURN -> restoredInTurn(kept);
             default -> restored(kept);
         }
@@ -160,13 +163,24 @@ final class SnapshotDrill implements AutoCloseable {
     }
 
     private void shared() {
+        // A snapshot after the second cluster's start would block its restore for another reason.
+        stage.set("CONSUL_SNAPSHOT_INTERVAL", "1h");
+        stage.form(3);
+        stage.until("a snapshot", () -> !snapshots().isEmpty());
         List<LocalAgent> others = stage.startOthers();
         stage.awaitAnyLog(others, "another cluster may still add to these snapshots");
-        terminateAll();
+
+        // The lost instances end only when both new clusters have written their claims.
+        List<LocalAgent> lost = stage.servers();
+        lost.forEach(agent -> stage.lose(agent, "stop"));
         LocalAgent third = replaceAll();
+        stage.awaitAnyLog("an instance that could hold the lost data is stopped");
+        lost.forEach(agent -> stage.lose(agent, "terminate"));
         stage.awaitAnyLog("another new cluster wants to restore the same snapshots");
         stage.awaitAnyLog(others, "another new cluster wants to restore the same snapshots");
-        Stage.require(keys(third) + keys(others.getFirst()) == 0, "nothing is restored");
+        boolean isRestored =
+                stage.cluster().agents().stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
+        Stage.require(!isRestored && !third.isReady(), "nothing is restored");
     }
 
     /// Returns how many acknowledged writes the newest snapshot has at least.
