@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.config.FailSafe;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
@@ -80,7 +81,7 @@ final class ReadyCommand implements Callable<Integer> {
 
     private boolean isRestoreUndecided() {
         Settings all = context.settings();
-        if (all.snapshot().location().isEmpty()) {
+        if (all.snapshot().location().isEmpty() || !new FailSafe(all).allowsSnapshots()) {
             return false;
         }
         Path data = AgentLocator.dataDirectory(context);

@@ -1,6 +1,7 @@
 package consul.launcher.command;
 
 import consul.launcher.command.ExplicitSettings.Setting;
+import consul.launcher.config.AgentSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,11 +59,17 @@ public final class DefinitionCheck {
         }
     }
 
-    /// A wrong variable stops the launch only if it would have an effect.
+    /// A wrong variable stops the launch only if the agent's start depends on it.
     private void checkVariables() {
         for (var fault : agent.variables().faults()) {
-            if (explicit.insteadOf(fault.variable()).isEmpty()) {
+            boolean isForServers = fault.variable().equals(AgentSettings.BOOTSTRAP_EXPECT);
+            if (explicit.insteadOf(fault.variable()).isPresent() || (isForServers && !agent.mayBeServer())) {
+                continue;
+            }
+            if (fault.endsStart()) {
                 diagnostics.problems().add(fault.problem());
+            } else {
+                diagnostics.fault(fault.problem());
             }
         }
         diagnostics.warnings().addAll(agent.variables().warnings());

@@ -1,5 +1,6 @@
 package consul.launcher.command;
 
+import consul.launcher.config.FailSafe;
 import consul.launcher.config.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,16 +8,21 @@ import java.util.List;
 /// Problems, warnings and notes that are collected while a command is planned.
 ///
 /// @param problems what stops the launch, each with its way out
+/// @param faults wrong settings that don't stop it
 /// @param warnings what works but probably isn't meant
 /// @param notes why the command is as it is, without values that may be secret
-public record Diagnostics(List<Problem> problems, List<String> warnings, List<String> notes) {
+public record Diagnostics(List<Problem> problems, List<Problem> faults, List<String> warnings, List<String> notes) {
 
     public Diagnostics() {
-        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     void problem(String what, String remedy) {
         problems.add(new Problem(what, remedy));
+    }
+
+    public void fault(Problem problem) {
+        faults.add(FailSafe.explained(problem));
     }
 
     public void warn(String warning) {

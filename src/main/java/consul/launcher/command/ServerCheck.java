@@ -3,6 +3,7 @@ package consul.launcher.command;
 import consul.launcher.command.ExplicitSettings.Setting;
 import consul.launcher.config.AgentSettings;
 import consul.launcher.config.Booleans;
+import consul.launcher.config.Problem;
 import java.util.Optional;
 
 /// Checks that an agent's role and the number of servers that it expects fit together.
@@ -61,20 +62,20 @@ final class ServerCheck {
 
     private void checkClient() {
         if (variables.isSet(AgentSettings.BOOTSTRAP_EXPECT)) {
-            refuseForClient(AgentSettings.BOOTSTRAP_EXPECT);
+            // An image for servers and clients may set it. It becomes no flag of a client.
+            diagnostics.fault(notForClient(AgentSettings.BOOTSTRAP_EXPECT));
         }
-        positiveBootstrapExpect().ifPresent(given -> refuseForClient(given.by()));
-        explicit.bootstrap().ifPresent(given -> refuseForClient(given.by()));
+        positiveBootstrapExpect().ifPresent(given -> diagnostics.problems().add(notForClient(given.by())));
+        explicit.bootstrap().ifPresent(given -> diagnostics.problems().add(notForClient(given.by())));
     }
 
-    private void refuseForClient(String setting) {
+    private Problem notForClient(String setting) {
         String what = setting + " is set, but this agent is a client";
         Optional<Setting> role = explicit.find(ConsulOption.SERVER);
         if (role.isPresent()) {
-            diagnostics.problem(what + " by " + role.get().by(), "remove it, or make this a server there");
-        } else {
-            diagnostics.problem(what, "remove it, or make this a server by CONSUL_SERVER=true or -server");
+            return new Problem(what + " by " + role.get().by(), "remove it, or make this a server there");
         }
+        return new Problem(what, "remove it, or make this a server by CONSUL_SERVER=true or -server");
     }
 
     private void checkServer() {

@@ -2,6 +2,7 @@ package consul.launcher.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The settings that become an agent's flags. Their problems are kept here until the arguments are known: they don't
 /// stop `-dev` or `-help`, nor an agent whose arguments override the variable.
@@ -38,7 +39,9 @@ public record AgentSettings(
     public record Tag(String key, String value) {}
 
     /// A problem with one variable. It is ignored where the variable has no effect.
-    public record Fault(String variable, Problem problem) {}
+    ///
+    /// @param endsStart whether the agent's role or cluster depends on it
+    public record Fault(String variable, Problem problem, boolean endsStart) {}
 
     public AgentSettings {
         retryJoin = List.copyOf(retryJoin);
@@ -52,15 +55,15 @@ public record AgentSettings(
         List<Problem> problems = new VariableCheck(environment).problems(Settings.Part.AGENT);
         return new AgentSettings(
                 environment.value(Variables.CONSUL_SERVER),
-                environment.value(Variables.CONSUL_UI),
+                environment.isWrong(Variables.CONSUL_UI) ? Optional.of(false) : environment.value(Variables.CONSUL_UI),
                 environment.value(Variables.BOOTSTRAP_EXPECT),
                 readTag(environment),
                 retryJoin,
-                environment.valueOrDefault(Variables.CONSUL_LEAVE),
+                environment.valueOrSafe(Variables.CONSUL_LEAVE, LeaveMode.NEVER),
                 AwsRegion.read(environment).value(),
                 environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
                 environment.present(SERVER, UI, BOOTSTRAP_EXPECT, TAG_KEY, TAG_VALUE, RETRY_JOIN, LEAVE),
-                problems.stream().map(AgentSettings::fault).toList(),
+                problems.stream().map(problem -> fault(problem, environment)).toList(),
                 RetryJoinParser.warnings(retryJoin));
     }
 
@@ -79,11 +82,27 @@ public record AgentSettings(
         return Optional.of(new Tag(key.get(), value.get()));
     }
 
-    private static Fault fault(Problem problem) {
-        String name = problem.variable().orElseThrow().name();
-        if (name.equals(Variables.AWS_DEFAULT_REGION.name())) {
-            return new Fault(REGION, problem);
+    private static Fault fault(Problem problem, Environment environment) {
+        Variable<?> variable = problem.variable().orElseThrow();
+        String name = variable.equals(Variables.AWS_DEFAULT_REGION) ? REGION : variable.name();
+        return new Fault(name, problem, endsStart(name, environment));
+    }
+
+    private static boolean endsStart(String name, Environment environment) {
+        if (name.equals(SERVER)) {
+            return !isAddress(environment.get(SERVER).orElse(""));
         }
-        return new Fault(name, problem);
+        if (name.equals(TAG_KEY) || name.equals(TAG_VALUE)) {
+            return environment.has(Variables.TAG_KEY) && environment.has(Variables.TAG_VALUE);
+        }
+        return !name.equals(UI) && !name.equals(LEAVE);
+    }
+
+    /// Other programs use `CONSUL_SERVER` for a server's address. Any other text may be a mistyped `true`.
+    private static boolean isAddress(String text) {
+        return Typo.find(text).isEmpty()
+                && Pattern.compile("\\w[.-]\\w|:[0-9/]|consul|localhost")
+                        .matcher(text)
+                        .find();
     }
 }

@@ -64,7 +64,7 @@ final class ApiAddressParser {
         if (host.isEmpty()) {
             host = "127.0.0.1";
         }
-        String path = Objects.requireNonNullElse(parts.group("path"), "").replaceFirst("/+$", "");
+        String path = Objects.requireNonNullElse(parts.group("path"), "").replaceFirst("(?<!/)/++$", "");
         return Optional.of(new Address.Tcp(https, host, port, path));
     }
 }

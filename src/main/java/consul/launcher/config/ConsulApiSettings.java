@@ -61,7 +61,10 @@ public record ConsulApiSettings(
 
     /// Reads the variables, but not the files that they name: a token is often created by the agent that is to start.
     public static ConsulApiSettings from(Environment environment) {
-        boolean requiresTls = environment.valueOrDefault(Variables.CONSUL_HTTP_SSL);
+        // A token is never sent in plain text because CONSUL_HTTP_SSL is mistyped.
+        boolean hasToken =
+                environment.has(Variables.CONSUL_HTTP_TOKEN) || environment.has(Variables.CONSUL_HTTP_TOKEN.fileForm());
+        boolean requiresTls = environment.valueOrSafe(Variables.CONSUL_HTTP_SSL, hasToken);
         Optional<Address> address =
                 environment.value(Variables.CONSUL_HTTP_ADDR).flatMap(text -> parse(text, requiresTls));
         Tls tls = new Tls(

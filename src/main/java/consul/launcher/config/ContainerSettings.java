@@ -1,5 +1,6 @@
 package consul.launcher.config;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,10 +54,17 @@ public record ContainerSettings(
                 environment.has(Variables.CONSUL_ALLOW_PRIVILEGED_PORTS),
                 environment.valueOrDefault(Variables.CONSUL_LAUNCHER_MODE),
                 environment.valueOrDefault(Variables.CONSUL_STOP_TIMEOUT),
-                environment.valueOrDefault(Variables.CONSUL_DATA_DIR_WAIT));
+                environment.valueOrSafe(Variables.CONSUL_DATA_DIR_WAIT, Duration.ZERO));
     }
 
     private static Sourced<Path> directory(Environment environment, Variable<Path> variable) {
+        // A directory may exist under a name that ends in an invisible character, with the agent's data in it.
+        String literal =
+                environment.variables().getOrDefault(variable.name(), "").strip();
+        boolean isChangedByCleaning = !literal.equals(Cleaning.strip(literal));
+        if (isChangedByCleaning && new File(literal).isDirectory()) {
+            return new Sourced<>(Path.of(literal), variable.origin());
+        }
         Origin image = Origin.byDefault("the official image's " + variable);
         return environment.sourced(variable).orElse(new Sourced<>(variable.defaultValue(), image));
     }

@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Durations as Go prints and reads them, without a sign: `25s`, `1h30m`, `15.2µs`. Seconds need no unit.
+/// Days, units in words and spaces are read too: `1d`, `1 min`.
 public final class Durations {
 
     private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
 
-    /// Micro sign and Greek mu are both in use.
-    private static final Pattern PART = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)(h|ms|m|s|us|\u00b5s|\u03bcs|ns)");
+    private static final Pattern PART = Pattern.compile("([0-9]++\\.?[0-9]*+|\\.[0-9]++)\\h*+(\\p{L}++)\\h*+");
 
     private Durations() {}
 
@@ -30,27 +30,35 @@ public final class Durations {
     /// Empty if it is no duration. A duration above 292 years is cut to that.
     public static Optional<Duration> parse(String text) {
         String parts = text.matches("[0-9]+") ? text + "s" : text;
-        if (!parts.matches("(" + PART + ")+")) {
-            return Optional.empty();
-        }
         double nanos = 0;
+        // Part by part: a repeated group in the expression would need stack for each repetition.
         Matcher part = PART.matcher(parts);
-        while (part.find()) {
-            String unit = Objects.requireNonNull(part.group(2));
-            nanos += Double.parseDouble(part.group(1)) * nanosOf(unit);
-        }
+        do {
+            if (!part.lookingAt()) {
+                return Optional.empty();
+            }
+            double unit = nanosOf(Objects.requireNonNull(part.group(2)));
+            if (unit == 0) {
+                return Optional.empty();
+            }
+            nanos += Double.parseDouble(part.group(1)) * unit;
+            part.region(part.end(), parts.length());
+        } while (part.regionStart() < parts.length());
         return Optional.of(Duration.ofNanos((long) nanos));
     }
 
+    /// 0 for a word that is no unit.
     private static double nanosOf(String unit) {
         return switch (unit) {
-            case "h" -> 3600e9;
-            case "m" -> 60e9;
-            case "s" -> 1e9;
+            case "d", "day", "days" -> 86_400e9;
+            case "h", "hr", "hrs", "hour", "hours" -> 3600e9;
+            case "m", "min", "mins", "minute", "minutes" -> 60e9;
+            case "s", "sec", "secs", "second", "seconds" -> 1e9;
             case "ms" -> 1e6;
+            // Micro sign and Greek mu are both in use.
+            case "us", "\u00b5s", "\u03bcs" -> 1e3;
             case "ns" -> 1;
-            // The three spellings of microseconds.
-            default -> 1e3;
+            default -> 0;
         };
     }
 }

@@ -22,7 +22,7 @@ public record Environment(Map<String, String> variables) {
         if (raw == null) {
             return Reading.unset();
         }
-        String text = Cleaning.ofVariable(raw, variable.type().syntax());
+        String text = Cleaning.of(raw, variable.type().syntax());
         return variable.type().read(variable, text);
     }
 
@@ -34,6 +34,15 @@ public record Environment(Map<String, String> variables) {
     /// The value, or the declared default if the variable is unset or wrong.
     public <T> T valueOrDefault(Variable<T> variable) {
         return value(variable).orElseGet(variable::defaultValue);
+    }
+
+    /// The value; the declared default if the variable is unset, and `safe` if it is wrong.
+    <T> T valueOrSafe(Variable<T> variable, T safe) {
+        return isWrong(variable) ? safe : valueOrDefault(variable);
+    }
+
+    public boolean isWrong(Variable<?> variable) {
+        return !read(variable).problems().isEmpty();
     }
 
     /// The value, with the variable as its origin.
@@ -56,7 +65,7 @@ public record Environment(Map<String, String> variables) {
     public Optional<String> get(String name) {
         Syntax syntax =
                 Variables.named(name).map(variable -> variable.type().syntax()).orElse(Syntax.SINGLE);
-        String text = Cleaning.ofVariable(variables.getOrDefault(name, ""), syntax);
+        String text = Cleaning.of(variables.getOrDefault(name, ""), syntax);
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 

@@ -15,7 +15,7 @@ final class ProxyParser {
 
     private static final String HTTP_OR_NO_SCHEME = "((?i:http)://|(?!.*://))";
     private static final Pattern PROXY = Pattern.compile(
-            HTTP_OR_NO_SCHEME + "((?<login>.*)@)?" + "(?<host>\\[.+]|[\\p{L}\\p{Nd}._-]+)(:(?<port>[0-9]{1,5}))?/?");
+            HTTP_OR_NO_SCHEME + "((?<login>.*)@)?" + "(?<host>\\[[^@]+]|[\\p{L}\\p{Nd}._-]+)(:(?<port>[0-9]{1,5}))?/?");
 
     private ProxyParser() {}
 

@@ -23,9 +23,17 @@ public record RecoverySettings(RecoveryMode mode, Duration confirmation, Duratio
 
     public static RecoverySettings from(Environment environment) {
         return new RecoverySettings(
-                environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY),
+                readMode(environment),
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_CONFIRM),
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS),
                 AgentSettings.readTag(environment).map(tag -> tag.key() + "=" + tag.value()));
+    }
+
+    /// With a wrong limit, only a person may decide.
+    private static RecoveryMode readMode(Environment environment) {
+        RecoveryMode mode = environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY);
+        boolean hasWrongLimit = environment.isWrong(Variables.CONSUL_QUORUM_RECOVERY_CONFIRM)
+                || environment.isWrong(Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS);
+        return mode == RecoveryMode.AUTO && hasWrongLimit ? RecoveryMode.ADVISE : mode;
     }
 }

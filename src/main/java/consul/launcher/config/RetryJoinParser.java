@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Reads `CONSUL_RETRY_JOIN`: addresses, or `provider=…` strings in quotes, separated by white space, each with or
-/// without `-retry-join` in front. Consul accepts any text here, and then logs for ever that it can't resolve it.
+/// Reads `CONSUL_RETRY_JOIN`: addresses, or `provider=…` strings in quotes, separated by white space or commas,
+/// each with or without `-retry-join` in front. Consul accepts any text here, and then logs for ever that it can't
+/// resolve it.
 final class RetryJoinParser {
 
     private static final Set<String> JOIN_FLAGS = Set.of("-retry-join", "--retry-join", "-join", "--join");
@@ -30,7 +32,9 @@ final class RetryJoinParser {
     static Reading<List<String>> parse(Variable<?> source, String text) {
         Iterator<String> words;
         try {
-            words = WordSplitter.split(text).iterator();
+            // A comma may be part of the password in a URL, which only the whole URL has masked.
+            boolean hasLogin = text.contains("://") && text.contains("@");
+            words = (hasLogin ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }
@@ -85,10 +89,15 @@ final class RetryJoinParser {
             refuse(
                     "has '" + key + "=…' as an entry of its own",
                     "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\"");
-        } else if (entry.contains(",") || entry.contains(";")) {
-            refuse("has '" + UrlMasker.of(entry) + "' as one address", "separate addresses by spaces");
+        } else if (entry.contains(";") || entry.contains("(")) {
+            refuse(
+                    "has '" + UrlMasker.of(entry) + "' as one address",
+                    "give bare addresses, separated by spaces or commas");
         } else {
-            entries.add(entry);
+            // Quotes may have joined several addresses.
+            Stream.of(entry.split("[\\s,]+"))
+                    .filter(address -> !address.isEmpty())
+                    .forEach(entries::add);
         }
     }
 

@@ -17,7 +17,7 @@ final class SecretFiles {
     static <T> Reading<T> read(Variable<T> variable, Path file) {
         Variable<Path> source = variable.fileForm();
         // By mistake, the variable may hold the secret itself, which must not be logged.
-        String shown = file.isAbsolute() ? file.toString() : "a relative path";
+        String shown = file.isAbsolute() ? Typo.shown(file.toString()) : "a relative path";
         try {
             // A pipe could keep the start waiting, and a device never ends.
             if (!Files.isRegularFile(file) && !Files.notExists(file)) {
@@ -26,7 +26,8 @@ final class SecretFiles {
             if (Files.size(file) > MAX_BYTES) {
                 return refused(source, shown + " is longer than any secret", "name another file");
             }
-            String text = Cleaning.ofFile(Files.readString(file));
+            String text = Cleaning.of(
+                    Cleaning.decode(Files.readAllBytes(file)), variable.type().syntax());
             if (text.isEmpty()) {
                 return refused(source, shown + " is empty", "put the secret there");
             }

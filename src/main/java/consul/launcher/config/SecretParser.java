@@ -15,7 +15,7 @@ final class SecretParser {
 
     private SecretParser() {}
 
-    static Reading<String> printable(Variable<?> source, String text) {
+    private static Reading<String> printable(Variable<?> source, String text) {
         Matcher character = NOT_PRINTABLE_ASCII.matcher(text);
         if (character.find()) {
             String fault = "has a character at position " + (character.start() + 1) + " that is not printable ASCII";
@@ -35,11 +35,16 @@ final class SecretParser {
 
     static Reading<String> gossipKey(Variable<?> source, String text) {
         Reading<String> reading = printable(source, text);
-        if (reading.value().isPresent() && !isGossipKey(text)) {
+        if (reading.value().isEmpty()) {
+            return reading;
+        }
+        // Consul needs the padding, which tools that split a line at = cut off.
+        String padded = text + "=".repeat(Math.floorMod(-text.length(), 4));
+        if (!isGossipKey(padded)) {
             String fault = "holds no gossip key, which is 16, 24 or 32 bytes in Base64";
             return Reading.refused(source.problem(fault, Variables.CONSUL_ENCRYPT.remedy()));
         }
-        return reading;
+        return Reading.of(padded);
     }
 
     private static boolean isGossipKey(String text) {

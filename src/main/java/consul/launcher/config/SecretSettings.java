@@ -74,6 +74,10 @@ public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
     }
 
     private static Reading<String> readVariableOrFile(Environment environment, Variable<String> variable) {
+        if (environment.isWrong(variable.fileForm())) {
+            return new Reading<>(
+                    Optional.empty(), environment.read(variable.fileForm()).problems());
+        }
         Optional<Path> file = environment.value(variable.fileForm());
         if (file.isEmpty()) {
             return environment.read(variable);

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// All settings, read once from the environment. A wrong value is replaced by its default or counts as unset, and
+/// All settings, read once from the environment. A wrong value is replaced by a safe one or counts as unset, and
 /// [#problems] reports it. The secrets for Consul are read by [SecretSettings], once it is known which are used.
 public record Settings(
         Environment environment,

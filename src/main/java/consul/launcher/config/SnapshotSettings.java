@@ -48,7 +48,7 @@ public record SnapshotSettings(Optional<Location> location, Duration interval, i
         return new SnapshotSettings(
                 readLocation(environment),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_INTERVAL),
-                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_RETAIN),
+                environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RETAIN, 0),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_RESTORE));
     }
 
@@ -70,7 +70,7 @@ public record SnapshotSettings(Optional<Location> location, Duration interval, i
         if (!bucket.matches()) {
             return Optional.empty();
         }
-        String prefix = Objects.requireNonNullElse(bucket.group("prefix"), "").replaceAll("^/+|/+$", "");
+        String prefix = Objects.requireNonNullElse(bucket.group("prefix"), "").replaceAll("^/+|(?<!/)/++$", "");
         return Optional.of(new Location.Bucket(
                 Objects.requireNonNull(bucket.group("bucket")),
                 prefix.isEmpty() ? "" : prefix + "/",

@@ -11,6 +11,9 @@ import java.util.function.Function;
 /// @param example a valid text, from which tests derive other spellings
 public record ValueType<T>(Syntax syntax, String description, String example, Parser<T> parser) {
 
+    /// Of a single value. Lists and documents are limited by Linux, which passes no variable above 128 KiB.
+    private static final int MAX_LENGTH = 65_536;
+
     /// How a text is built. [Cleaning] needs it to tell the value from what surrounds it.
     public enum Syntax {
         /// One value. Quotes around it are no part of it.
@@ -60,6 +63,26 @@ public record ValueType<T>(Syntax syntax, String description, String example, Pa
         if (text.isEmpty() && syntax != Syntax.PRESENCE) {
             return Reading.unset();
         }
-        return parser.parse(source, text);
+        if (syntax != Syntax.SINGLE) {
+            return parser.parse(source, text);
+        }
+        if (text.length() > MAX_LENGTH) {
+            return Reading.refused(source.problem("is longer than " + MAX_LENGTH + " characters"));
+        }
+        return withCause(parser.parse(source, text), text);
+    }
+
+    /// Adds the likely cause to the problem of a refused text.
+    private Reading<T> withCause(Reading<T> reading, String text) {
+        if (reading.value().isPresent()) {
+            return reading;
+        }
+        Optional<Typo> typo = Typo.findVisible(text);
+        if (typo.isEmpty()) {
+            return reading;
+        }
+        Problem problem = reading.problems().getFirst();
+        String what = problem.what() + "; it " + typo.get().cause();
+        return Reading.refused(new Problem(what, typo.get().remedy(), problem.variable()));
     }
 }

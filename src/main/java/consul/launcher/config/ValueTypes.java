@@ -3,6 +3,7 @@ package consul.launcher.config;
 import consul.launcher.config.ValueType.Syntax;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,13 +12,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The types of the [Variables].
 final class ValueTypes {
 
+    /// Linux's `PATH_MAX`.
+    private static final int MAX_PATH = 4096;
+
     static final ValueType<String> TEXT = ValueType.of("a text", "text", Optional::of);
-    static final ValueType<Path> PATH = ValueType.of("a path", "/some/path", text -> Optional.of(Path.of(text)));
+    static final ValueType<Path> PATH = ValueType.of("a path", "/some/path", ValueTypes::path);
     static final ValueType<URI> URL = ValueType.of("a URL", "http://127.0.0.1:1", ValueTypes::baseUrl);
     static final ValueType<Boolean> PRESENCE =
             new ValueType<>(Syntax.PRESENCE, "anything, even empty", "true", (_, _) -> Reading.of(true));
@@ -51,10 +54,8 @@ final class ValueTypes {
     static final ValueType<Proxies.Server> PROXY_URL =
             new ValueType<>(Syntax.SINGLE, "a URL", "http://127.0.0.1:3128", ProxyParser::parse);
     static final ValueType<List<String>> HOST_LIST =
-            ValueType.of("hosts, separated by commas", "a.example,b.example", text -> Optional.of(hosts(text)));
+            new ValueType<>(Syntax.WORDS, "hosts, separated by commas", "a.example,b.example", ValueTypes::hosts);
 
-    static final ValueType<String> HTTP_TOKEN =
-            new ValueType<>(Syntax.SINGLE, "a token", "some-token", SecretParser::printable);
     static final ValueType<String> ACL_TOKEN =
             new ValueType<>(Syntax.SINGLE, "a token", "some-token", SecretParser::aclToken);
     static final ValueType<String> GOSSIP_KEY =
@@ -94,7 +95,7 @@ final class ValueTypes {
     /// A decimal number without a unit, as the AWS SDKs take it.
     static ValueType<Duration> secondsUpTo(int most) {
         return ValueType.of("seconds, above 0 and at most " + most + ", such as 1 or 0.5", "0.5", text -> {
-            if (!text.matches("[0-9]+[.]?[0-9]*|[.][0-9]+")) {
+            if (!text.matches("[0-9]++[.]?[0-9]*+|[.][0-9]+")) {
                 return Optional.empty();
             }
             double seconds = Double.parseDouble(text);
@@ -119,7 +120,7 @@ final class ValueTypes {
 
     private static Reading<Integer> serverCount(Variable<?> source, String text) {
         if (!text.matches("[+]?[0-9]{1,9}") || Integer.parseInt(text) == 0) {
-            return Reading.refused(source.problem("is '" + text + "', which is no number of servers"));
+            return Reading.refused(source.problem("is '" + Typo.shown(text) + "', which is no number of servers"));
         }
         return Reading.of(Integer.parseInt(text));
     }
@@ -135,17 +136,31 @@ final class ValueTypes {
         return Reading.of(text);
     }
 
-    private static List<String> hosts(String text) {
-        return Stream.of(lowerCase(text).split(","))
-                .map(String::strip)
-                .filter(host -> !host.isEmpty())
-                .toList();
+    private static Reading<List<String>> hosts(Variable<?> source, String text) {
+        try {
+            return Reading.of(WordSplitter.splitList(lowerCase(text)).stream()
+                    .filter(host -> !host.isEmpty())
+                    .toList());
+        } catch (IllegalArgumentException e) {
+            return Reading.refused(source.problem("can't be split into hosts: " + e.getMessage()));
+        }
+    }
+
+    private static Optional<Path> path(String text) {
+        if (text.length() > MAX_PATH) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Path.of(text));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
     }
 
     /// The base of an HTTP API: a URL with a host and nothing behind its path. Slashes at its end are dropped.
     private static Optional<URI> baseUrl(String text) {
         try {
-            URI url = new URI(text.replaceFirst("/+$", ""));
+            URI url = new URI(text.replaceFirst("(?<!/)/++$", ""));
             return isBaseUrl(url) ? Optional.of(url) : Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.empty();

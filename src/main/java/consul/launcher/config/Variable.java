@@ -23,6 +23,8 @@ public record Variable<T>(
         String meaning,
         String remedy) {
 
+    private static final int MAX_SHOWN = 300;
+
     /// The variable `NAME_FILE`.
     ///
     /// @throws IllegalStateException if this variable has no such form
@@ -66,7 +68,10 @@ public record Variable<T>(
         if (isSecret) {
             return problem("has a value that can't be used");
         }
-        return problem("is '" + UrlMasker.of(text) + "'");
+        if (text.length() > MAX_SHOWN) {
+            return problem("has a value of " + text.length() + " characters that can't be used");
+        }
+        return problem("is '" + Typo.shown(UrlMasker.of(text)) + "'");
     }
 
     /// The name identifies a variable.

@@ -167,7 +167,7 @@ public final class Variables {
     public static final Variable<List<String>> CONSUL_RETRY_JOIN = declare(
                     "CONSUL_RETRY_JOIN", ValueTypes.JOIN_LIST.requiringUtf8(), Part.AGENT)
             .secret()
-            .meaning("addresses or quoted `provider=…` strings to join, separated by spaces")
+            .meaning("addresses or quoted `provider=…` strings to join, separated by spaces or commas")
             .remedy("give addresses, or provider=… strings in quotes, separated by spaces")
             .addTo(ALL);
 
@@ -391,7 +391,7 @@ public final class Variables {
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_HTTP_TOKEN = declare(
-                    "CONSUL_HTTP_TOKEN", ValueTypes.HTTP_TOKEN, Part.CONSUL_API)
+                    "CONSUL_HTTP_TOKEN", ValueTypes.ACL_TOKEN, Part.CONSUL_API)
             .secret()
             .withFileForm()
             .meaning("[the launcher's own token](guide.md#secrets); it beats the file")
@@ -548,6 +548,13 @@ public final class Variables {
     public static final Variable<String> CONSUL_LAUNCHER_INIT = declare(
                     "CONSUL_LAUNCHER_INIT", ValueTypes.TEXT, Part.STARTER)
             .meaning("tells the launcher about the init process that the starter used")
+            .remedy("unset it")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_LAUNCHER_DROPPED = declare(
+                    "CONSUL_LAUNCHER_DROPPED", ValueTypes.TEXT, Part.STARTER)
+            .secret()
+            .meaning("the names in the environment that the starter's shell doesn't pass on, each followed by `=`")
             .remedy("unset it")
             .addTo(ALL);
 

@@ -10,10 +10,12 @@ public final class WordSplitter {
     private static final String WHITE_SPACE = " \t\n\u000b\f\r";
 
     private final String text;
+    private final String separators;
     private int position;
 
-    private WordSplitter(String text) {
+    private WordSplitter(String text, String separators) {
         this.text = text;
+        this.separators = separators;
     }
 
     /// Splits the text. Single quotes keep everything, double quotes keep all but `\"` and `\\`, a backslash outside
@@ -21,13 +23,40 @@ public final class WordSplitter {
     ///
     /// @throws IllegalArgumentException if a quote or a template is not closed; the message says which
     public static List<String> split(String text) {
-        return new WordSplitter(text).readWords();
+        return new WordSplitter(text, WHITE_SPACE).readWords();
+    }
+
+    /// As [#split], and commas separate too.
+    public static List<String> splitList(String text) {
+        return new WordSplitter(text, WHITE_SPACE + ",").readWords();
+    }
+
+    /// The text without its comments, which go from a word that begins with `#` to the end of the line.
+    static String withoutComments(String text) {
+        return new WordSplitter(text, WHITE_SPACE).readWithoutComments();
+    }
+
+    private String readWithoutComments() {
+        StringBuilder kept = new StringBuilder();
+        while (position < text.length()) {
+            int start = position;
+            if (skip("#")) {
+                int lineEnd = text.indexOf('\n', position);
+                position = lineEnd < 0 ? text.length() : lineEnd;
+            } else if (isAtSeparator()) {
+                kept.append(text.charAt(position++));
+            } else {
+                readWord();
+                kept.append(text, start, position);
+            }
+        }
+        return kept.toString();
     }
 
     private List<String> readWords() {
         List<String> words = new ArrayList<>();
         while (position < text.length()) {
-            if (isAtWhiteSpace()) {
+            if (isAtSeparator()) {
                 position++;
             } else {
                 words.add(readWord());
@@ -38,7 +67,7 @@ public final class WordSplitter {
 
     private String readWord() {
         StringBuilder word = new StringBuilder();
-        while (position < text.length() && !isAtWhiteSpace()) {
+        while (position < text.length() && !isAtSeparator()) {
             if (skip("'")) {
                 word.append(readUntil("'", "the quote ' is not closed"));
             } else if (skip("\"")) {
@@ -89,7 +118,8 @@ public final class WordSplitter {
         return true;
     }
 
-    private boolean isAtWhiteSpace() {
-        return WHITE_SPACE.indexOf(text.charAt(position)) >= 0;
+    private boolean isAtSeparator() {
+        char c = text.charAt(position);
+        return separators.indexOf(c) >= 0 || Character.isSpaceChar(c);
     }
 }

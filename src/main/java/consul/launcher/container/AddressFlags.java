@@ -60,6 +60,7 @@ public record AddressFlags(
                 // Consul's -client takes a list separated by spaces, so bare words are one value.
                 words = List.of(flag + "=" + String.join(" ", words));
             }
+            words = withSpacesBetweenAddresses(words);
             flags.add(new Sourced<>(words, Origin.variable(variable)));
         } catch (IllegalArgumentException e) {
             syntaxProblems.add(new Problem(
@@ -70,8 +71,9 @@ public record AddressFlags(
 
     /// @param value names of interfaces; the first that has an address is used
     private void addInterface(String flag, String variable, String value, NetworkInterfaces interfaces) {
-        List<String> names =
-                Stream.of(value.split("\\s+")).filter(name -> !name.isEmpty()).toList();
+        List<String> names = Stream.of(value.split("[\\s\\h,]+"))
+                .filter(name -> !name.isEmpty())
+                .toList();
         for (String name : names) {
             Optional<String> address = interfaces.address(name);
             if (address.isPresent()) {
@@ -86,5 +88,18 @@ public record AddressFlags(
                     "interfaces here: " + String.join(", ", interfaces.names()) + "; set " + variable
                             + " to one that has an address"));
         }
+    }
+
+    /// Consul takes no commas in the value of `-client` or `-bind`.
+    private static List<String> withSpacesBetweenAddresses(List<String> words) {
+        List<String> changed = new ArrayList<>();
+        String previous = "";
+        for (String word : words) {
+            String flag = word.startsWith("-") ? word.split("=", 2)[0] : previous;
+            boolean isList = word.contains(",") && flag.matches("--?(client|bind)") && !word.contains("unix://");
+            changed.add(isList ? String.join(" ", WordSplitter.splitList(word)) : word);
+            previous = word;
+        }
+        return changed;
     }
 }

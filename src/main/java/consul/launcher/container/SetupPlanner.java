@@ -113,6 +113,9 @@ public final class SetupPlanner {
 
     private Outcome configuredDataDirectory(Optional<Path> data) {
         boolean isUsed = data.equals(Optional.of(configuredData));
+        if (isUsed) {
+            MissingDirectory.problem(Variables.CONSUL_DATA_DIR, configuredData).ifPresent(problems::add);
+        }
         return directories.provideAndOwn(configuredData, isUsed ? Need.WRITE : Need.NONE);
     }
 
@@ -124,6 +127,9 @@ public final class SetupPlanner {
     }
 
     private void configDirectory(Need need, List<Secret> secrets) {
+        if (need != Need.NONE) {
+            MissingDirectory.problem(Variables.CONSUL_CONFIG_DIR, config).ifPresent(problems::add);
+        }
         Outcome outcome = directories.provideAndOwn(config, need);
         boolean isDefault = settings.configDirectory().origin().kind() == Origin.Kind.DEFAULT;
         if (need != Need.WRITE && isDefault && !Files.exists(config)) {

@@ -2,6 +2,7 @@ package consul.launcher.health;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Discovery;
+import consul.launcher.config.FailSafe;
 import consul.launcher.config.Settings;
 import consul.launcher.protocol.Duty;
 import java.util.EnumSet;
@@ -33,7 +34,17 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
         if (discovery.searchesByTag() && !discovery.hasOwnPace()) {
             duties.add(Duty.FIRST_JOIN);
         }
+        FailSafe failSafe = new FailSafe(settings);
+        duties.removeIf(duty -> !isAllowed(duty, failSafe));
         return new AgentProfile(role, duties, settings.agent().bootstrapExpect().orElse(0), instanceId, Math.random());
+    }
+
+    private static boolean isAllowed(Duty duty, FailSafe failSafe) {
+        return switch (duty) {
+            case SNAPSHOT -> failSafe.allowsSnapshots();
+            case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
+            case FIND_SERVERS, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();
+        };
     }
 
     public boolean has(Duty duty) {

@@ -9,13 +9,12 @@ import consul.launcher.command.ExplicitSettings;
 import consul.launcher.command.Flag;
 import consul.launcher.command.Host;
 import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.ContainerSettings.Mode;
-import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Settings.Part;
 import consul.launcher.config.Sourced;
+import consul.launcher.config.Variables;
 import consul.launcher.container.AddressFlags;
 import consul.launcher.container.ConfigFile;
 import consul.launcher.container.ContainerCommand;
@@ -64,7 +63,10 @@ final class AgentPlanner {
         new DefinitionCheck(agent, diagnostics).run();
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         Settings cluster = settings.with(discovery.implied());
-        checkUsedSettings(agent);
+        if (!agent.wanted().isEmpty()) {
+            diagnostics.problems().addAll(settings.problems(Part.METADATA));
+        }
+        new FeatureCheck(cluster, diagnostics).run(agent);
 
         // What the container needs for it.
         Privileges user = container.user();
@@ -82,6 +84,7 @@ final class AgentPlanner {
         // The command line, and what the user should know about it.
         var advice = new AgentAdvice(agent, user, diagnostics);
         advice.warnOfUnreadableData(data);
+        warnOfMissingConfiguration(agent);
         List<String> servers =
                 new ConsulSearch(cluster, identity, context.runner()).serversToPass(discovery, diagnostics);
         var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
@@ -102,6 +105,7 @@ final class AgentPlanner {
                 identity,
                 discovery,
                 diagnostics.notes(),
+                diagnostics.faults(),
                 diagnostics.warnings(),
                 agent.refusalToRejoin(data, context.clock().instant()));
     }
@@ -128,23 +132,14 @@ final class AgentPlanner {
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }
 
-    /// Reports the problems of those settings that this launch uses, now or once Consul runs.
-    private void checkUsedSettings(AgentDefinition agent) {
-        List<Problem> problems = diagnostics.problems();
-        if (!agent.wanted().isEmpty()) {
-            problems.addAll(settings.problems(Part.METADATA));
+    /// The set-up creates it, as the contract says, but its name may be mistyped.
+    private void warnOfMissingConfiguration(AgentDefinition agent) {
+        Path directory = settings.container().configDirectory().value();
+        boolean isGiven = settings.environment().has(Variables.CONSUL_CONFIG_DIR);
+        if (agent.isClusterMember() && isGiven && Files.notExists(directory)) {
+            diagnostics.warn("CONSUL_CONFIG_DIR is " + directory + ", which doesn't exist, so no file of yours"
+                    + " configures this agent from there: correct the name, or create the directory");
         }
-        if (settings.container().mode() == Mode.EXEC || !agent.isClusterMember()) {
-            return;
-        }
-        problems.addAll(settings.problems(Part.RECOVERY));
-        problems.addAll(settings.problems(Part.HOOKS));
-        problems.addAll(settings.problems(Part.SNAPSHOT));
-        if (settings.agent().tag().isPresent() || settings.hooks().areSet()) {
-            problems.addAll(settings.problems(Part.EC2_API));
-        }
-        problems.addAll(settings.problems(Part.CONSUL_API));
-        problems.addAll(settings.consulApi().tokenFileProblems());
     }
 
     private List<Secret> secrets(AgentDefinition agent) {

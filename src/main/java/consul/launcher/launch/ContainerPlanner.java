@@ -10,6 +10,7 @@ import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.MissingDirectory;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;
 import consul.launcher.container.SetupPlanner;
@@ -116,6 +117,10 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
         Optional<Problem> problem = ConfigurationText.checkForOtherCommand(text.get(), command.flags());
         if (problem.isEmpty()) {
             problem = context.settings().environment().unreadable(Variables.CONSUL_CONFIG_DIR.name());
+        }
+        if (problem.isEmpty()) {
+            Path directory = context.settings().container().configDirectory().value();
+            problem = MissingDirectory.problem(Variables.CONSUL_CONFIG_DIR, directory);
         }
         if (problem.isEmpty()) {
             return text;

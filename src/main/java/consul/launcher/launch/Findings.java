@@ -37,6 +37,8 @@ final class Findings {
             all.add(new LaunchProblem(LaunchProblem.Kind.SETTINGS, problem));
         }
         all.sort(Comparator.comparing(LaunchProblem::kind));
-        return new PlanResult.Refused(role, dataDirectory, discovery, all, diagnostics.warnings());
+        List<String> details = new ArrayList<>(diagnostics.warnings());
+        diagnostics.faults().forEach(fault -> details.add(fault.line()));
+        return new PlanResult.Refused(role, dataDirectory, discovery, all, diagnostics.faults(), details);
     }
 }

@@ -57,6 +57,7 @@ final class GivenCommandPlanner {
         }
 
         Settings cluster = settings.with(discovery.implied());
+        new FeatureCheck(cluster, diagnostics).run(agent);
         new AgentAdvice(agent, user, diagnostics).addGeneral(cluster, context.credentials());
         return new LaunchPlan(
                 /* startsAgent= */ true,
@@ -71,6 +72,7 @@ final class GivenCommandPlanner {
                 Identity.unknown(),
                 discovery,
                 diagnostics.notes(),
+                diagnostics.faults(),
                 diagnostics.warnings(),
                 agent.refusalToRejoin(data, context.clock().instant()));
     }
@@ -96,6 +98,7 @@ final class GivenCommandPlanner {
                 Identity.unknown(),
                 Discovery.NONE,
                 diagnostics.notes(),
+                diagnostics.faults(),
                 diagnostics.warnings(),
                 /* refusalToRejoin= */ Optional.empty());
     }

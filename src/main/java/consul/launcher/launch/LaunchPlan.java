@@ -5,6 +5,7 @@ import consul.launcher.command.Discovery;
 import consul.launcher.command.Flag;
 import consul.launcher.command.SecretMasker;
 import consul.launcher.config.ContainerSettings;
+import consul.launcher.config.Problem;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
 import consul.launcher.metadata.Identity;
@@ -39,6 +40,7 @@ public record LaunchPlan(
         Identity identity,
         Discovery discovery,
         List<String> notes,
+        List<Problem> faults,
         List<String> settingsWarnings,
         Optional<String> refusalToRejoin)
         implements PlanResult {
@@ -56,6 +58,7 @@ public record LaunchPlan(
     /// All warnings, for the log and for `plan`.
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(settingsWarnings);
+        faults.forEach(fault -> warnings.add(fault.line()));
         refusalToRejoin.ifPresent(warnings::add);
         return warnings;
     }

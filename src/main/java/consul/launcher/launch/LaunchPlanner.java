@@ -1,8 +1,12 @@
 package consul.launcher.launch;
 
+import consul.launcher.command.Diagnostics;
+import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Variable;
 import consul.launcher.config.VariableNames;
+import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.metadata.IdentityLookup;
 import java.io.IOException;
@@ -23,7 +27,7 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata) {
         // A mistake in an agent's settings stops no other command.
         if (command.startsAgent()) {
             Settings settings = context.settings();
-            findings.diagnostics().problems().addAll(settings.problems(Part.CONTAINER));
+            checkContainer(settings, findings.diagnostics());
             findings.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
         }
         return switch (command.kind()) {
@@ -31,6 +35,17 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata) {
             case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent();
             case CONSUL, OTHER -> new GivenCommandPlanner(context, command, findings).planOther();
         };
+    }
+
+    private static void checkContainer(Settings settings, Diagnostics diagnostics) {
+        for (Problem problem : settings.problems(Part.CONTAINER)) {
+            Variable<?> variable = problem.variable().orElseThrow();
+            if (variable.equals(Variables.CONSUL_STOP_TIMEOUT) || variable.equals(Variables.CONSUL_DATA_DIR_WAIT)) {
+                diagnostics.fault(problem);
+            } else {
+                diagnostics.problems().add(problem);
+            }
+        }
     }
 
     private String help(String word) {

@@ -2,6 +2,7 @@ package consul.launcher.launch;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.ContainerSettings;
+import consul.launcher.config.FailSafe;
 import consul.launcher.config.Origin;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
@@ -26,7 +27,8 @@ final class NewServer {
         boolean isServer = role.equals(Optional.of(AgentRole.SERVER));
         boolean isSupervised = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
         boolean mayRestore = settings.snapshot().location().isPresent()
-                && settings.snapshot().restore() != RecoveryMode.OFF;
+                && settings.snapshot().restore() != RecoveryMode.OFF
+                && new FailSafe(settings).allowsSnapshots();
         if (!isServer || !isSupervised || !mayRestore) {
             return identity;
         }

@@ -2,6 +2,7 @@ package consul.launcher.launch;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Discovery;
+import consul.launcher.config.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ public sealed interface PlanResult permits LaunchPlan, PlanResult.Refused {
     /// All problems, sorted by kind; none for a [LaunchPlan].
     List<LaunchProblem> problems();
 
+    /// Wrong settings that don't stop the launch: warnings in the log, and problems for `doctor`.
+    List<Problem> faults();
+
     /// The plan, for a command that can't go on without one.
     ///
     /// @throws LaunchException with all problems, and the exit code of the first
@@ -34,6 +38,7 @@ public sealed interface PlanResult permits LaunchPlan, PlanResult.Refused {
             Path dataDirectory,
             Discovery discovery,
             List<LaunchProblem> problems,
+            List<Problem> faults,
             List<String> details)
             implements PlanResult {
 

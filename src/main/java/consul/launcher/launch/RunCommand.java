@@ -1,6 +1,7 @@
 package consul.launcher.launch;
 
 import consul.launcher.config.Environment;
+import consul.launcher.config.FailSafe;
 import consul.launcher.config.Log;
 import consul.launcher.config.Problem;
 import consul.launcher.container.SetupStep;
@@ -152,7 +153,7 @@ public final class RunCommand {
         starter.restore(consul.environment());
 
         Session session = Session.available(environment);
-        Duration stopTimeout = context.settings().container().stopTimeout();
+        Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
         return new Supervisor(consul, options, watch, log).run();
     }

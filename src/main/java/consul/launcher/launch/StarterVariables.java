@@ -19,6 +19,7 @@ record StarterVariables(Environment environment) {
     /// Changes a child's variables back to those that the container was started with.
     void restore(Map<String, String> variables) {
         variables.remove(INIT);
+        variables.remove(Variables.CONSUL_LAUNCHER_DROPPED.name());
         for (String name : SET_ASIDE) {
             String savedAs = "CONSUL_LAUNCHER_" + name;
             String saved = environment.get(savedAs).orElse("");

@@ -121,7 +121,7 @@ final class DoctorTest {
             TAG_VALUE=- TAG_KEY=-                  | EC2 API | not needed: TAG_KEY is not set
             AWS_ENDPOINT_URL_EC2=ec2.amazonaws.com | EC2 API | not asked before the settings are right
             CONSUL_HTTP_ADDR=ftp://10.0.0.1        | agent   | not asked before the settings are right
-            BOOTSTRAP_EXPECT=3                     | ports   | not known before the settings are right
+            CONSUL_SERVER=yes                      | ports   | not known before the settings are right
             """)
     void leavesOutWhatItCannotLookAt(String changes, String thing, String why) {
         change(changes);

@@ -67,7 +67,7 @@ class AgentCommandBuilderTest {
             TAG_KEY=a TAG_VALUE=b agent -advertise={{x"::"}} | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=eu-west-1 -client=0.0.0.0 META
             # development and help
             agent -dev                                       | DEV    | ^^
-            CONSUL_SERVER=x BOOTSTRAP_EXPECT=y TAG_KEY=z CONSUL_RETRY_JOIN=a,b agent --dev=true -node x | DEV | ^^
+            CONSUL_SERVER=x BOOTSTRAP_EXPECT=y TAG_KEY=z CONSUL_RETRY_JOIN=a;b agent --dev=true -node x | DEV | ^^
             CONSUL_SERVER=maybe agent -help                  |        | ^^
             TAG_KEY=x agent -node --help                     |        | ^^
             BOOTSTRAP_EXPECT=3 agent -server -dev=false      | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
@@ -98,7 +98,7 @@ class AgentCommandBuilderTest {
             CONSUL_SERVER=yes agent                      | CONSUL_SERVER is 'yes': set it to true or false
             agent -server=yes                            | the argument -server is 'yes': give true or false
             agent -dev=maybe                             | the argument -dev is 'maybe': give true or false
-            TAG_KEY=a agent | TAG_KEY is set without TAG_VALUE: set both to the tag that the cluster's instances share, or none
+            TAG_KEY=a agent | TAG_KEY is set without TAG_VALUE: set both to the tag that the cluster's instances share, or none; until then no tag is joined
             agent -ui -node                              | the argument -node has no value: write flags as -name=value
             agent ---node=x | the argument '---node=…' is no flag that Consul can read: write flags as -name=value
             CONSUL_BIND=-bind agent | CONSUL_BIND: the argument -bind has no value: write flags as -name=value
@@ -111,7 +111,7 @@ class AgentCommandBuilderTest {
 
     @Test
     void findsAllProblemsAtOnce() {
-        String line = "CONSUL_UI=maybe BOOTSTRAP_EXPECT=x TAG_KEY=a CONSUL_RETRY_JOIN=a,b agent -server -dev=? -node";
+        String line = "CONSUL_UI=maybe BOOTSTRAP_EXPECT=x TAG_KEY=a CONSUL_RETRY_JOIN=a;b agent -server -dev=? -node";
 
         assertEquals(
                 6,
@@ -181,7 +181,7 @@ class AgentCommandBuilderTest {
             my role                   | "my role"
             a=b                       | "a=b"
             a"b\\c                    | "a\\"b\\\\c"
-            ^a\u00a0^                 | "a\u00a0"
+            ^a\u00a0b^                 | "a\u00a0b"
             """)
     void quotesInATagWhatGoDiscoverWouldSplit(String tag, String quoted) {
         List<String> words = Draft.words(Draft.of("AWS_REGION=eu-west-1")
@@ -365,7 +365,7 @@ class AgentCommandBuilderTest {
             BOOTSTRAP_EXPECT=three agent -server -bootstrap-expect=3 | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap-expect
             BOOTSTRAP_EXPECT=0 agent -server -bootstrap | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap
             TAG_VALUE=a agent -retry-join b | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join
-            CONSUL_RETRY_JOIN=a,b agent -retry-join b | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join
+            CONSUL_RETRY_JOIN=a;b agent -retry-join b | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join
             agent -node-meta instance-id:x | -node-meta=instance-id from metadata not passed: the argument -node-meta
             """)
     void saysWhoBeatWhom(String line, String note) {

@@ -77,10 +77,12 @@ final class Draft {
         return agent;
     }
 
-    /// What stops it, one line each.
+    /// What is wrong, whether it stops the launch or not, one line each.
     List<String> problems() {
         definition();
-        return diagnostics.problems().stream().map(Problem::line).toList();
+        return Stream.concat(diagnostics.problems().stream(), diagnostics.faults().stream())
+                .map(Problem::line)
+                .toList();
     }
 
     List<Flag> flags() {

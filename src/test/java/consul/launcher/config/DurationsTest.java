@@ -29,7 +29,7 @@ final class DurationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-1s", "s", "25 s", "25S", "1d", "1x", "1..5s", "1s2", "٣s", "any", "never"})
+    @ValueSource(strings = {"", "-1s", "s", "2 5s", "25S", "1y", "1x", "1..5s", "1s2", "٣s", "any", "never"})
     void refusesEverythingElse(String text) {
         assertEquals(Optional.empty(), Durations.parse(text));
         assertEquals(Optional.empty(), Durations.timeout(text));

@@ -133,7 +133,7 @@ final class SettingsTest {
             CONSUL_UI                | n              | set it to true or false
             CONSUL_LEAVE             | x              | set it to auto, always or never
             CONSUL_LAUNCHER_MODE     | Fork           | set it to supervise (the default) or exec
-            CONSUL_STOP_TIMEOUT      | 0,25h,ten,1 s  | give seconds, such as 25s, fewer than the container has
+            CONSUL_STOP_TIMEOUT      | 0,25h,ten,1 x  | give seconds, such as 25s, fewer than the container has
             CONSUL_METADATA          | on           | set it to auto (the default), ec2, ecs or none
             AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE | v6             | set it to IPv4 (the default) or IPv6
             AWS_EC2_METADATA_DISABLED | 1,yes          | set it to true or false
@@ -156,7 +156,7 @@ final class SettingsTest {
             CONSUL_SNAPSHOT_RETAIN   | -1,x,1.5       | set it to how many snapshots are kept, or to 0 for all
             CONSUL_SNAPSHOT_RESTORE  | yes            | set it to advise (the default), auto or off
             CONSUL_QUORUM_RECOVERY_CONFIRM | 9s,9999ms | set it to a time of at least 10s, for example 60s or 2m
-            CONSUL_QUORUM_RECOVERY_MAX_LOSS | -1s,s,10 s,10d | set it to a time such as 30s or 5m, or to any
+            CONSUL_QUORUM_RECOVERY_MAX_LOSS | -1s,s,10 x,10y | set it to a time such as 30s or 5m, or to any
             """)
     void saysWhatToDoAboutAWrongValue(String name, String values, String remedy) {
         Settings unset = settings("");
@@ -165,7 +165,8 @@ final class SettingsTest {
 
             assertEquals(List.of(name + " is '" + value.replace('~', '\n') + "': " + remedy), lines(settings), value);
             assertEquals(unset.recovery(), settings.recovery());
-            assertEquals(unset.snapshot(), settings.snapshot());
+            assertEquals(unset.snapshot().location(), settings.snapshot().location());
+            assertEquals(unset.snapshot().restore(), settings.snapshot().restore());
             assertEquals(unset.ec2Api(), settings.ec2Api());
             assertEquals(unset.consulApi(), settings.consulApi());
         }
@@ -180,7 +181,7 @@ final class SettingsTest {
             TAG_KEY=role | TAG_KEY is set without TAG_VALUE: set both to the tag that the cluster's instances share, or none
             TAG_VALUE=consul;TAG_KEY= | TAG_VALUE is set without TAG_KEY: set both to the tag that the cluster's instances share, or none
             TAG_KEY=role;TAG_VALUE=con~sul | TAG_VALUE has a control character at position 4, which no EC2 tag can have: remove it
-            CONSUL_RETRY_JOIN=a,b | CONSUL_RETRY_JOIN has 'a,b' as one address: separate addresses by spaces
+            CONSUL_RETRY_JOIN=list(a) | CONSUL_RETRY_JOIN has 'list(a)' as one address: give bare addresses, separated by spaces or commas
             CONSUL_RETRY_JOIN=http://u:PW@a:8500 b | CONSUL_RETRY_JOIN has the URL 'http://***@a:8500', but agents join by gossip: give host or host:8301
             CONSUL_RETRY_JOIN=a '' | CONSUL_RETRY_JOIN has an empty entry: remove the quotes with nothing in them
             CONSUL_RETRY_JOIN=a 'b | CONSUL_RETRY_JOIN can't be split into words: the quote ' is not closed: give addresses, or provider=… strings in quotes, separated by spaces
@@ -243,7 +244,7 @@ final class SettingsTest {
     @Test
     void collectsEveryProblemWithItsPart() {
         Settings settings = settings(
-                "CONSUL_SERVER=y;CONSUL_UI=n;BOOTSTRAP_EXPECT=x;TAG_KEY=k;CONSUL_RETRY_JOIN=a,b c=d;"
+                "CONSUL_SERVER=y;CONSUL_UI=n;BOOTSTRAP_EXPECT=x;TAG_KEY=k;CONSUL_RETRY_JOIN=a=b c=d;"
                         + "CONSUL_METADATA=x;AWS_METADATA_SERVICE_TIMEOUT=x;CONSUL_QUORUM_RECOVERY=x;HTTP_PROXY=ftp://x");
 
         assertEquals(6, settings.agent().faults().size(), settings::toString);

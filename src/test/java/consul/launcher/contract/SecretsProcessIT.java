@@ -141,8 +141,7 @@ final class SecretsProcessIT extends WithScenario {
                 "CONSUL_ENCRYPT",
                 "CONSUL_ACL_AGENT_TOKEN",
                 "CONSUL_ACL_DEFAULT_TOKEN",
-                "CONSUL_ACL_REPLICATION_TOKEN_FILE",
-                "CONSUL_HTTP_TOKEN")) {
+                "CONSUL_ACL_REPLICATION_TOKEN_FILE")) {
             outcome.assertTells("[ERROR]", variable);
         }
         assertFalse(outcome.toString().contains("HUN") || outcome.toString().contains("SFVO"), outcome::toString);
@@ -152,7 +151,7 @@ final class SecretsProcessIT extends WithScenario {
                 .with("CONSUL_ENCRYPT_FILE", "/nowhere/gossip")
                 .with("CONSUL_HTTP_TOKEN", "é")
                 .refuses(78, "agent")
-                .assertTells("[ERROR]", "CONSUL_HTTP_TOKEN")
+                .assertTells("CONSUL_HTTP_TOKEN")
                 .assertTells("[ERROR]", "/nowhere/gossip");
     }
 }

@@ -21,23 +21,22 @@ final class SettingsProcessIT extends WithScenario {
             "CONSUL_HTTP_SSL=maybe",
             "CONSUL_HTTP_SSL_VERIFY=maybe",
             "AWS_ENDPOINT_URL=localhost:4566",
-            "CONSUL_QUORUM_RECOVERY=yes",
-            "AWS_DEFAULT_REGION=Ireland");
+            "CONSUL_QUORUM_RECOVERY=yes");
 
     /// `eu-west-1a` is a zone.
     @Test
-    void stopTheStartWhereTheyAreWrong() {
+    void stopTheStartOnlyWhereItDependsOnThem() {
         WRONG.forEach(scenario::with);
         scenario.with("TAG_KEY", "Role").with("TAG_VALUE", "consul");
 
-        Outcome outcome = scenario.refuses(78, "agent");
+        Outcome outcome = scenario.run("agent").exits(0);
 
-        WRONG.forEach(wrong -> outcome.assertTells("[ERROR]", wrong.replaceFirst("=.*", "")));
+        WRONG.forEach(wrong -> outcome.assertTells("[WARN]", wrong.replaceFirst("=.*", "")));
         scenario.with("AWS_REGION", "eu-west-1a")
                 .with("AWS_ENDPOINT_URL_EC2", "ec2.eu-central-1.amazonaws.com")
                 .refuses(78, "agent")
                 .assertTells("[ERROR]", "AWS_REGION")
-                .assertTells("[ERROR]", "AWS_ENDPOINT_URL_EC2");
+                .assertTells("AWS_ENDPOINT_URL_EC2");
     }
 
     /// What the user's own command line or configuration sets anyway.
@@ -67,7 +66,7 @@ final class SettingsProcessIT extends WithScenario {
     @ParameterizedTest
     @CsvSource({
         "CONSUL_BIND_INTERFACE, nosuch0, 1, 2",
-        "CONSUL_LEAVE, wrong, 78, 2",
+        "CONSUL_SERVER, wrong, 78, 2",
         "CONSUL_METADATA, wrong, 78, 1",
         "CONSUL_UI, true, 69, 1"
     })
@@ -91,7 +90,7 @@ final class SettingsProcessIT extends WithScenario {
     @ParameterizedTest
     @CsvSource({
         "TAG_VALUE TAG_KEY CONSUL_RETRY_JOIN CONSUL_BIND CONSUL_CLIENT, UTF-8, 78",
-        "CONSUL_ACL_AGENT_TOKEN CONSUL_HTTP_TOKEN, ASCII, 78",
+        "CONSUL_ACL_AGENT_TOKEN CONSUL_ACL_DEFAULT_TOKEN, ASCII, 78",
         "CONSUL_DATA_DIR CONSUL_CONFIG_DIR, UTF-8, 78",
         "CONSUL_LOCAL_CONFIG, UTF-8, 1",
     })

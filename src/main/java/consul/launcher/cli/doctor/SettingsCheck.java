@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reports the problems that would stop a launch: those of directories, then all others.
+/// Reports the problems of a launch: those of directories, then all others.
 public record SettingsCheck(ContainerSettings container, DoctorReport report) {
 
     public void run(PlanResult planned) {
         List<Problem> ofDirectories = new ArrayList<>();
-        List<Problem> others = new ArrayList<>();
+        List<Problem> others = new ArrayList<>(planned.faults());
         for (LaunchProblem found : planned.problems()) {
             if (found.kind() == LaunchProblem.Kind.DIRECTORY) {
                 ofDirectories.add(found.problem());

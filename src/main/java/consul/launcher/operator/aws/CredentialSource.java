@@ -13,6 +13,7 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.SdkSystemSetting;
 
 /// The credentials that sign requests. The environment decides for one source, and only that one is asked: a task
 /// without its role must not go on with that of its instance.
@@ -39,6 +40,7 @@ record CredentialSource(String source, AwsCredentialsProvider provider) {
                     : AwsSessionCredentials.create(key, secret, token);
             return new CredentialSource("the variable " + KEY, StaticCredentialsProvider.create(given));
         }
+        passCleanedValues(environment);
         for (String variable : List.of(RELATIVE, FULL)) {
             if (environment.get(variable).isPresent()) {
                 return new CredentialSource(
@@ -56,6 +58,17 @@ record CredentialSource(String source, AwsCredentialsProvider provider) {
         InstanceProfileCredentialsProvider.Builder profile = InstanceProfileCredentialsProvider.builder();
         environment.get(MetadataSettings.ENDPOINT).ifPresent(profile::endpoint);
         return new CredentialSource("the instance profile (EC2 metadata)", profile.build());
+    }
+
+    /// Gives the SDK the value of each variable that needed cleaning as a system property, which beats the variable.
+    private static void passCleanedValues(Environment environment) {
+        for (SdkSystemSetting setting : SdkSystemSetting.values()) {
+            String raw = environment.variables().getOrDefault(setting.name(), "");
+            String cleaned = environment.get(setting.name()).orElse("");
+            if (!cleaned.equals(raw.trim())) {
+                System.setProperty(setting.property(), cleaned);
+            }
+        }
     }
 
     /// Also called before each call by an SDK client, whose exception doesn't tell missing credentials from others.

@@ -1,0 +1,81 @@
+package consul.launcher.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.config.SecretSettings;
+import consul.launcher.config.Settings;
+import consul.launcher.launch.LaunchPlan;
+import consul.launcher.launch.LaunchPlanner;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.launch.PlanResult;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.metadata.NetworkMode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Plans an agent within a test's JVM, with directories in `home`.
+record PlannedAgent(Settings settings, PlanResult result) {
+
+    static PlannedAgent of(Path home, Map<String, String> variables) {
+        CommandLine launcher = new CommandLine();
+        launcher.clock = InstantSource.fixed(Instant.EPOCH);
+        Identity instance = CommandLine.instance("i-0123456789abcdef0", "eu-west-1", NetworkMode.HOST);
+        launcher.identity = (_, _) -> new IdentityLookup.Found(instance);
+        launcher.variables.put("CONSUL_DISABLE_PERM_MGMT", "true");
+        launcher.variables.put("CONSUL_DATA_DIR", home.resolve("data").toString());
+        launcher.variables.put("CONSUL_CONFIG_DIR", home.toString());
+        launcher.variables.putAll(variables);
+        LauncherContext context = launcher.context(Path.of("/proc"), home.resolve("etc"), "");
+        return new PlannedAgent(context.settings(), new LaunchPlanner(context).plan(List.of("agent")));
+    }
+
+    /// Consul's command line; empty if the start is refused.
+    List<String> words() {
+        return result instanceof LaunchPlan plan ? plan.execution().words() : List.of();
+    }
+
+    List<String> secrets() {
+        List<String> values = new ArrayList<>();
+        for (SecretSettings.Secret secret :
+                SecretSettings.read(settings.environment(), (_, _) -> true).secrets()) {
+            values.add(secret.value());
+        }
+        settings.consulApi().readToken().value().ifPresent(values::add);
+        return values;
+    }
+
+    /// Errors and warnings.
+    List<String> messages() {
+        List<String> lines = new ArrayList<>();
+        result.problems().forEach(found -> lines.add(found.problem().line()));
+        switch (result) {
+            case LaunchPlan plan -> lines.addAll(plan.warnings());
+            case PlanResult.Refused refused -> lines.addAll(refused.details());
+        }
+        return lines;
+    }
+
+    PlannedAgent starts() {
+        assertEquals(List.of(), result.problems());
+        return this;
+    }
+
+    PlannedAgent isRefused() {
+        assertEquals(List.of(), words());
+        return this;
+    }
+
+    /// Shows that one message has all these parts.
+    PlannedAgent says(String... parts) {
+        boolean found = messages().stream().anyMatch(line -> Stream.of(parts).allMatch(line::contains));
+        assertTrue(found, () -> List.of(parts) + " is not in " + messages());
+        return this;
+    }
+}
