@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.Booleans;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
 import java.io.IOException;
@@ -7,6 +8,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
@@ -15,11 +18,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.RunLast;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Runs one of the launcher's own commands by picocli. Each command gets a parser of its own, so that it loads no
 /// classes of the others.
 final class CommandParser {
+
+    /// The options of Consul's own tools for which the launcher has only the variable.
+    private static final Map<String, String> VARIABLES = Map.of(
+            "http-addr", "CONSUL_HTTP_ADDR",
+            "token", "CONSUL_HTTP_TOKEN",
+            "token-file", "CONSUL_HTTP_TOKEN_FILE",
+            "ca-file", "CONSUL_CACERT",
+            "ca-path", "CONSUL_CAPATH",
+            "client-cert", "CONSUL_CLIENT_CERT",
+            "client-key", "CONSUL_CLIENT_KEY",
+            "tls-server-name", "CONSUL_TLS_SERVER_NAME");
 
     private CommandParser() {}
 
@@ -32,6 +47,9 @@ final class CommandParser {
         parser.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
         List<String> ordered =
                 withSubcommandFirst(words, parser.getSubcommands().keySet());
+        if (words.equals(List.of("help"))) {
+            ordered = List.of("--help");
+        }
         try {
             return new RunLast().execute(parser.parseArgs(ordered.toArray(String[]::new)));
         } catch (ParameterException e) {
@@ -59,10 +77,21 @@ final class CommandParser {
         parser.setExpandAtFiles(false);
         // As in Consul, -json is one option, not four letters.
         parser.setPosixClusteredShortOptionsAllowed(false);
+        // As in Consul, the last of a repeated option counts, and a switch may have a value such as 1 or f.
+        parser.setOverwrittenOptionsAllowed(true);
+        parser.registerConverter(boolean.class, CommandParser::switchValue);
         parser.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
         parser.setUsageHelpWidth(110);
         parser.setUsageHelpLongOptionsMaxWidth(32);
         return parser;
+    }
+
+    private static boolean switchValue(String text) {
+        if (text.isEmpty()) {
+            return false;
+        }
+        return Booleans.ofGo(text.toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> new TypeConversionException("give true or false"));
     }
 
     private static void addHelp(CommandSpec command) {
@@ -92,6 +121,10 @@ final class CommandParser {
         }
         // picocli's own message quotes all unknown words with their values, as in -token=SECRET.
         String word = unmatched.getUnmatched().getFirst().split("=", 2)[0];
+        String variable = VARIABLES.get(word.replaceFirst("^--?", ""));
+        if (variable != null) {
+            return "unknown argument '" + word + "': set " + variable + " instead";
+        }
         return "unknown argument '" + word + "'" + suggestion(error.getCommandLine(), word);
     }
 

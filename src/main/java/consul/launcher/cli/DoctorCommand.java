@@ -39,6 +39,9 @@ final class DoctorCommand {
 
     /// @param words `agent` and its arguments; if there are none, those of the running agent are checked
     int run(List<String> words) {
+        if (HelpCommand.isAskedFor(words)) {
+            return new HelpCommand(context).run(List.of("doctor"));
+        }
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
         }

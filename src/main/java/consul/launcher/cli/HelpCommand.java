@@ -35,6 +35,11 @@ final class HelpCommand implements Callable<Integer> {
         this.context = context;
     }
 
+    /// Whether the words of `plan` or `doctor` ask for that command's help. Among other words the option is Consul's.
+    static boolean isAskedFor(List<String> words) {
+        return words.size() == 1 && List.of("-h", "-help", "--help").contains(words.getFirst());
+    }
+
     int run(List<String> words) {
         return CommandParser.run(context, this, words);
     }

@@ -59,7 +59,7 @@ final class Launcher {
             case "wait" -> new WaitCommand(context).run(words);
             case "recovery" -> new RecoveryCommand(context).run(words);
             case "snapshot" -> new SnapshotCommand(context).run(words);
-            case "version", "--version", "-version" -> new VersionCommand(context).run(words);
+            case "version", "--version", "-version", "-v" -> new VersionCommand(context).run(words);
             case "help", "--help", "-help", "-h" -> new HelpCommand(context).run(words);
             default -> throw usageError("unknown command '" + name + "'" + new HelpCommand(context).suggestion(name));
         };

@@ -1,8 +1,10 @@
 package consul.launcher.cli;
 
+import consul.launcher.command.ExplicitSettings;
 import consul.launcher.command.Flag;
 import consul.launcher.command.SecretMasker;
 import consul.launcher.config.UrlMasker;
+import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
 import consul.launcher.launch.LaunchPlan;
@@ -16,19 +18,32 @@ import java.util.Map;
 record PlanCommand(LauncherContext context) {
 
     private static final String JSON = "--json";
+    private static final String SHORT_JSON = "-json";
 
     /// A longer flag doesn't widen its column.
     private static final int MAX_FLAG_WIDTH = 60;
 
     /// @param words `run`'s arguments; `--json` is the launcher's if it is the first or the last of them
     int run(List<String> words) {
-        if (!words.isEmpty() && words.getFirst().equals(JSON)) {
+        if (HelpCommand.isAskedFor(words)) {
+            return new HelpCommand(context).run(List.of("plan"));
+        }
+        if (!words.isEmpty() && List.of(JSON, SHORT_JSON).contains(words.getFirst())) {
             return context.print(json(plan(words.subList(1, words.size()))));
         }
-        if (!words.isEmpty() && words.getLast().equals(JSON)) {
+        if (!words.isEmpty() && endsWithJsonOption(words)) {
             return context.print(json(plan(words.subList(0, words.size() - 1))));
         }
         return context.print(text(plan(words)));
+    }
+
+    /// With one dash the last word may be another program's option, or a flag's value. No agent has such a flag.
+    private static boolean endsWithJsonOption(List<String> words) {
+        if (!words.getLast().equals(SHORT_JSON)) {
+            return words.getLast().equals(JSON);
+        }
+        ContainerCommand command = ContainerCommand.parse(words, _ -> "");
+        return command.startsAgent() && ExplicitSettings.of(command.flags()).has(SHORT_JSON);
     }
 
     /// Problems end this command with the same lines and exit code as `run`.

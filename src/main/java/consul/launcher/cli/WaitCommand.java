@@ -100,7 +100,8 @@ final class WaitCommand implements Callable<Integer> {
         @Override
         public Duration convert(String text) {
             return Durations.timeout(text)
-                    .orElseThrow(() -> new TypeConversionException("give a time above 0 and up to 24h, such as 90s"));
+                    .orElseThrow(() -> new TypeConversionException(
+                            "'" + text + "': give a time above 0 and up to 24h, such as 90s"));
         }
     }
 }

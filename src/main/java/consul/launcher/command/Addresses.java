@@ -25,7 +25,21 @@ final class Addresses {
     private static final Pattern LOOPBACK_OR_ALL =
             Pattern.compile("[\"`](lo|127[0-9./]+|::1(/128)?|::|0\\.0\\.0\\.0)[\"`]|\\bloopback\\b");
 
+    /// What Go's `strings.Fields` splits at.
+    private static final Pattern WHITE_SPACE = Pattern.compile("[\\s\\x85\\p{Z}]+");
+
     private Addresses() {}
+
+    /// The words of a text, split as Consul splits a list of addresses.
+    static List<String> words(String text) {
+        List<String> words = new ArrayList<>(List.of(WHITE_SPACE.split(text)));
+        words.remove("");
+        return words;
+    }
+
+    private static String trimmed(String address) {
+        return String.join(" ", words(address));
+    }
 
     /// Whether a bind address is one that other hosts may reach, or a template that resolves to one. Consul
     /// advertises it then.
@@ -34,7 +48,7 @@ final class Addresses {
             String included = EXCLUDED.matcher(bind).replaceAll("");
             return !LOOPBACK_OR_ALL.matcher(included).find();
         }
-        Optional<InetAddress> address = IpAddress.parse(bind);
+        Optional<InetAddress> address = IpAddress.parse(trimmed(bind));
         if (address.isEmpty()) {
             return false;
         }
@@ -43,9 +57,11 @@ final class Addresses {
 
     /// Whether Consul may take it for a bind address; an empty one counts as none.
     static boolean canBeBound(String bind) {
-        return bind.isBlank()
-                || bind.contains("{{")
-                || (!bind.startsWith("[") && IpAddress.parse(bind.strip()).isPresent());
+        String address = trimmed(bind);
+        if (address.isEmpty() || address.contains("{{") || address.equals("[::]")) {
+            return true;
+        }
+        return !address.startsWith("[") && IpAddress.parse(address).isPresent();
     }
 
     /// The literal addresses that an agent advertises or binds, and its instance's.
@@ -56,7 +72,7 @@ final class Addresses {
         identity.address().ifPresent(address -> candidates.add(address.value()));
         Set<InetAddress> own = new HashSet<>();
         for (String candidate : candidates) {
-            IpAddress.parse(candidate).ifPresent(own::add);
+            IpAddress.parse(trimmed(candidate)).ifPresent(own::add);
         }
         own.removeIf(InetAddress::isAnyLocalAddress);
         return own;

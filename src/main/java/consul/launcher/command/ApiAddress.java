@@ -1,54 +1,83 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.config.IpAddress;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
 /// Where an agent's HTTP API listens, by its own command line and configuration.
-public final class ApiAddress {
+///
+/// @param listening the addresses as they are written: a list, or a template that only Consul can resolve
+public record ApiAddress(boolean https, String listening, int port) {
 
     private static final String LOOPBACK = "127.0.0.1";
 
-    private ApiAddress() {}
-
-    /// @param arguments what follows `agent` on its command line
     /// @param requiresTls whether to speak TLS: to the port for HTTPS, or where it has none to that for HTTP, as
     ///     Consul's own client does with `CONSUL_HTTP_SSL`
-    /// @return empty if it has no HTTP API at all, or listens at an address that only itself can work out
-    public static Optional<Address> of(List<String> arguments, boolean requiresTls) {
-        ExplicitSettings settings = ExplicitSettings.of(arguments);
-        int http = port(settings.find("-http-port", "ports.http"), ConsulApiSettings.PORT);
-        int https = port(settings.find("-https-port", "ports.https"), -1);
+    /// @return empty if the agent has no port for the API
+    public static Optional<ApiAddress> of(ExplicitSettings settings, boolean requiresTls) {
+        int http = settings.port("-http-port", "ports.http", ConsulApiSettings.PORT);
+        int https = settings.port("-https-port", "ports.https", -1);
         if (https > 0 && (requiresTls || http <= 0)) {
-            return address(settings, "addresses.https", true, https);
+            return Optional.of(new ApiAddress(true, listening(settings, "addresses.https"), https));
         }
-        return http > 0 ? address(settings, "addresses.http", requiresTls, http) : Optional.empty();
+        if (http > 0) {
+            return Optional.of(new ApiAddress(requiresTls, listening(settings, "addresses.http"), http));
+        }
+        return Optional.empty();
     }
 
-    private static Optional<Address> address(ExplicitSettings settings, String key, boolean https, int port) {
-        String clientAddress = settings.value(ConsulOption.CLIENT).orElse(LOOPBACK);
-        String listening = settings.value(key).orElse(clientAddress).strip();
-        // With an empty address Consul doesn't listen, and only Consul can resolve a template.
-        if (listening.isEmpty() || listening.contains("{{")) {
+    private static String listening(ExplicitSettings settings, String key) {
+        String own = settings.value(key).orElse("");
+        if (Addresses.words(own).isEmpty()) {
+            return settings.value(ConsulOption.CLIENT).orElse(LOOPBACK);
+        }
+        return own;
+    }
+
+    public boolean isTemplate() {
+        return listening.contains("{{");
+    }
+
+    /// The first address of the list. Empty for a template, and for what is neither an address nor a name.
+    public Optional<Address> literal() {
+        List<String> addresses = Addresses.words(listening);
+        if (addresses.isEmpty() || isTemplate() || listening.contains("\0")) {
             return Optional.empty();
         }
-        String first = listening.split(" ", 2)[0];
+        String first = addresses.getFirst();
         if (first.startsWith("unix://")) {
             return ConsulApiSettings.parse(first, false);
         }
-        String host = switch (first) {
-            case "0.0.0.0" -> LOOPBACK;
-            case "::", "[::]" -> "::1";
-            default -> first.startsWith("[") ? first.substring(1, first.length() - 1) : first;
-        };
-        return Optional.of(new Address.Tcp(https, host, port));
+        Optional<InetAddress> address = IpAddress.parse(first);
+        if (address.isEmpty()) {
+            return first.matches("[\\w.-]+") ? Optional.of(at(first)) : Optional.empty();
+        }
+        if (address.get().isAnyLocalAddress()) {
+            return Optional.of(at(address.get() instanceof Inet6Address ? "::1" : LOOPBACK));
+        }
+        return Optional.of(at(first.replace("[", "").replace("]", "")));
     }
 
-    /// A number that Consul refuses counts as none: there is nothing to find.
-    private static int port(Optional<Setting> setting, int otherwise) {
-        String port = setting.map(Setting::value).orElse("").strip();
-        return port.matches("-?[0-9]{1,9}") ? Integer.parseInt(port) : otherwise;
+    /// The best of the addresses that a template has become. Loopback is preferred, since certificates name it.
+    public Optional<Address> among(List<InetAddress> sockets) {
+        for (InetAddress socket : sockets) {
+            // Go opens one socket for IPv4 and IPv6 where it listens at every address.
+            if (socket.isAnyLocalAddress() || socket.getHostAddress().equals(LOOPBACK)) {
+                return Optional.of(atLoopback());
+            }
+        }
+        return sockets.stream().findFirst().map(socket -> at(socket.getHostAddress()));
+    }
+
+    public Address atLoopback() {
+        return at(LOOPBACK);
+    }
+
+    private Address at(String host) {
+        return new Address.Tcp(https, host, port);
     }
 }

@@ -30,6 +30,10 @@ final class ConfigurationFiles {
     /// Far above any configuration; keeps a wrong path from filling the launcher's small heap.
     private static final long LARGEST = 4L << 20;
 
+    /// The name of a file that is meant as configuration. Endings such as `.bak` turn a file off on purpose.
+    private static final String MEANT_AS_CONFIGURATION =
+            "(?i)[^.].*\\.(json[c5]?|hcl|ya?ml|toml|conf|cfg)(\\.txt|\\.rtf)?\\W*";
+
     private final Optional<Path> own;
     private final Optional<String> localJson;
     private final String format;
@@ -37,6 +41,7 @@ final class ConfigurationFiles {
     private final List<Path> files = new ArrayList<>();
     private final List<Setting> retryJoin = new ArrayList<>();
     private final List<String> unreadable = new ArrayList<>();
+    private final List<String> misnamed = new ArrayList<>();
 
     private ConfigurationFiles(Optional<Path> own, Optional<String> localJson, String format) {
         this.own = own.map(ConfigurationFiles::normal);
@@ -54,7 +59,7 @@ final class ConfigurationFiles {
             own.ifPresent(reader::readDirectory);
             arguments.all("config-file", "config-dir").forEach(reader::readGiven);
         }
-        return new SettingsLayer(reader.settings, reader.retryJoin, reader.files, reader.unreadable);
+        return new SettingsLayer(reader.settings, reader.retryJoin, reader.files, reader.unreadable, reader.misnamed);
     }
 
     /// A `-config-file` or `-config-dir`; Consul takes either for both.
@@ -65,6 +70,8 @@ final class ConfigurationFiles {
                 skip("an empty -config-file or -config-dir", "it names nothing");
             } else if (isOwn(path) || Files.isDirectory(path)) {
                 readDirectory(path);
+            } else if (!hasFormat(name)) {
+                misnamed.add("'" + name + "'");
             } else {
                 readFile(path, name, name);
             }
@@ -96,14 +103,29 @@ final class ConfigurationFiles {
             if (replacesLocalJson && name.equals(ContainerSettings.LOCAL_CONFIG_FILE)) {
                 readText(localJson.get(), name, Variables.CONSUL_LOCAL_CONFIG.name());
             } else if (!Files.isDirectory(file)) {
-                try {
-                    // For a link in a directory, Consul takes the format from the name of its target.
-                    readFile(file, file.toRealPath().toString(), file.toString());
-                } catch (IOException e) {
-                    skip(file.toString(), reason(e));
-                }
+                readEntry(file, name);
             }
         }
+    }
+
+    private void readEntry(Path file, String name) {
+        try {
+            // For a link in a directory, Consul takes the format from the name of its target.
+            String target = file.toRealPath().toString();
+            if (hasFormat(target)) {
+                readFile(file, target, file.toString());
+            } else if (hasFormat(name)) {
+                misnamed.add("'" + target + "', to which " + file + " links,");
+            } else if (name.matches(MEANT_AS_CONFIGURATION)) {
+                misnamed.add("'" + file + "'");
+            }
+        } catch (IOException e) {
+            skip(file.toString(), reason(e));
+        }
+    }
+
+    private boolean hasFormat(String name) {
+        return !format.isEmpty() || name.endsWith(".json") || name.endsWith(".hcl");
     }
 
     private boolean isOwn(Path path) {
@@ -116,9 +138,6 @@ final class ConfigurationFiles {
 
     /// @param name tells the format
     private void readFile(Path file, String name, String source) {
-        if (format.isEmpty() && !name.endsWith(".json") && !name.endsWith(".hcl")) {
-            return;
-        }
         files.add(file);
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);

@@ -41,6 +41,7 @@ public final class DefinitionCheck {
     }
 
     private void checkConfiguration() {
+        new ConfigurationCheck(explicit, diagnostics).run();
         if (!explicit.arguments().hasValidConfigFormat()) {
             diagnostics.problem("-config-format is '" + explicit.arguments().configFormat() + "'", "give hcl or json");
         }

@@ -125,8 +125,37 @@ public final class ExplicitSettings {
 
     /// The value of `-bootstrap-expect`; empty if it isn't set or is no number of servers.
     Optional<Integer> expectedServers() {
-        String text = value(ConsulOption.BOOTSTRAP_EXPECT).orElse("");
-        return ConfigurationText.wholeNumber(text).filter(count -> count >= 0);
+        return number("-bootstrap-expect", "bootstrap_expect").filter(count -> count >= 0);
+    }
+
+    /// A port; 0 or less if it is turned off.
+    ///
+    /// @param otherwise the result if it isn't set, or is no port
+    public int port(String flag, String key, int otherwise) {
+        return number(flag, key).filter(port -> port <= 65_535).orElse(otherwise);
+    }
+
+    public int gossipPort() {
+        return port("-serf-lan-port", "ports.serf_lan", 8301);
+    }
+
+    /// A whole number. With a leading zero it is decimal in a flag, and octal in HCL.
+    private Optional<Integer> number(String flag, String key) {
+        Optional<Setting> setting = find(flag, key);
+        if (setting.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = setting.get().value();
+        boolean isFlag = setting.equals(find(flag));
+        if (isFlag && text.matches("0[0-9]{1,9}")) {
+            return Optional.of(Integer.parseInt(text));
+        }
+        return ConfigurationText.wholeNumber(text);
+    }
+
+    /// What the configuration files say, even where a flag beats them.
+    SettingsLayer ofFiles() {
+        return layers.getLast();
     }
 
     /// Every `-retry-join`, and every entry of `retry_join`.

@@ -30,6 +30,10 @@ final class FlagNames {
         return Set.of(text.split("\\s+"));
     }
 
+    static boolean isKnown(String name) {
+        return BOOLEAN.contains(name) || VALUED.contains(name);
+    }
+
     /// The flag that was probably meant by a name that no known Consul has; empty for one that is known, and for one
     /// that may be a newer Consul's.
     static Optional<String> meant(String name) {

@@ -102,7 +102,7 @@ record JoinFlags(
     }
 
     private boolean isOwn(String entry) {
-        String port = agent.explicit().value("-serf-lan-port", "ports.serf_lan").orElse("8301");
+        String port = Integer.toString(agent.explicit().gossipPort());
         return Addresses.isOwn(entry, Addresses.own(agent.explicit(), identity), port);
     }
 

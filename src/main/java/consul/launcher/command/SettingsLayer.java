@@ -15,8 +15,13 @@ import java.util.function.UnaryOperator;
 /// @param retryJoin every entry of `retry_join`, since Consul concatenates lists
 /// @param files the files that they were read from, in Consul's order
 /// @param unreadable a sentence for each text or file that could not be read
+/// @param misnamed files that seem meant as configuration, and that Consul doesn't read because of their names
 record SettingsLayer(
-        Map<String, Setting> settings, List<Setting> retryJoin, List<Path> files, List<String> unreadable) {
+        Map<String, Setting> settings,
+        List<Setting> retryJoin,
+        List<Path> files,
+        List<String> unreadable,
+        List<String> misnamed) {
 
     static SettingsLayer ofHclArguments(AgentArguments arguments) {
         Map<String, Setting> settings = new HashMap<>();
@@ -31,7 +36,7 @@ record SettingsLayer(
                 unreadable.add("an -hcl argument could not be read: " + e.getMessage());
             }
         }
-        return new SettingsLayer(settings, retryJoin, List.of(), unreadable);
+        return new SettingsLayer(settings, retryJoin, List.of(), unreadable, List.of());
     }
 
     static SettingsLayer ofArguments(AgentArguments arguments) {
@@ -59,6 +64,6 @@ record SettingsLayer(
                 settings.put("node_meta." + key, setting);
             }
         }
-        return new SettingsLayer(settings, retryJoin, List.of(), List.of());
+        return new SettingsLayer(settings, retryJoin, List.of(), List.of(), List.of());
     }
 }

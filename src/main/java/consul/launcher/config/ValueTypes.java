@@ -45,7 +45,8 @@ final class ValueTypes {
             new ValueType<>(Syntax.WORDS, "words", "127.0.0.2 127.0.0.3", RetryJoinParser::parse);
 
     static final ValueType<String> REGION = matching("a region", "eu-west-1", AwsRegion.ANY_NAME);
-    static final ValueType<String> HOST_NAME = matching("a host name", "server.dc1.consul", "[A-Za-z0-9._-]+");
+    static final ValueType<String> HOST_NAME =
+            matching("a host name", "server.dc1.consul", "[A-Za-z0-9._-]+(:[0-9]+)?");
     static final ValueType<String> HOOK_NAME = matching("a hook's name", "consul-hook", "[A-Za-z0-9/_-]{1,255}");
     static final ValueType<String> API_ADDRESS =
             ValueType.of("an address or a URL", "127.0.0.1:8500", ApiAddressParser::validText);

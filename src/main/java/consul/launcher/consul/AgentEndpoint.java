@@ -11,6 +11,7 @@ import java.util.Optional;
 import okhttp3.Dns;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
+import org.jspecify.annotations.Nullable;
 
 /// The HTTP client, URL and token by which one agent is reached.
 final class AgentEndpoint {
@@ -19,7 +20,16 @@ final class AgentEndpoint {
     private final String baseUrl;
     private final Optional<String> token;
 
+    /// Null without TLS.
+    private final @Nullable ClientCertificate certificate;
+
     private AgentEndpoint(Http http, String baseUrl, ConsulApiSettings settings) {
+        this(http, baseUrl, settings, null);
+    }
+
+    private AgentEndpoint(
+            Http http, String baseUrl, ConsulApiSettings settings, @Nullable ClientCertificate certificate) {
+        this.certificate = certificate;
         this.http = http;
         this.baseUrl = baseUrl;
         this.token = settings.token();
@@ -40,8 +50,16 @@ final class AgentEndpoint {
 
     /// The URL has the name in the agent's certificate, while the connection goes to the address.
     private static AgentEndpoint https(Address.Tcp address, ConsulApiSettings settings) throws TlsException {
-        String name = settings.tls().serverName().orElse(address.host());
-        return new AgentEndpoint(Tls.client(settings.tls(), address.host()), urlWithHost(address, name), settings);
+        String name =
+                settings.tls().serverName().map(AgentEndpoint::withoutPort).orElse(address.host());
+        ClientCertificate certificate = ClientCertificate.read(settings.tls());
+        Http http = Tls.client(settings.tls(), certificate, address.host());
+        return new AgentEndpoint(http, urlWithHost(address, name), settings, certificate);
+    }
+
+    /// Consul's own tools take `name:8501` as a server's name.
+    private static String withoutPort(String name) {
+        return name.split(":", 2)[0];
     }
 
     private static AgentEndpoint cleartext(Address.Tcp address, ConsulApiSettings settings) {
@@ -55,6 +73,10 @@ final class AgentEndpoint {
 
     private static String urlWithHost(Address.Tcp address, String host) {
         return new Address.Tcp(address.https(), host, address.port(), address.path()).toString();
+    }
+
+    Optional<String> takeCertificateFault() {
+        return certificate == null ? Optional.empty() : certificate.takeFault();
     }
 
     Http http() {

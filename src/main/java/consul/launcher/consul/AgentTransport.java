@@ -35,32 +35,32 @@ final class AgentTransport {
         T parse(S source) throws IOException, JsonException;
     }
 
-    private final Address address;
+    private final ApiLocation location;
     private final ConsulApiSettings settings;
     private final Duration timeout;
     private final EndpointCache endpoints;
 
     /// For callers that have checked the token's file themselves.
     AgentTransport(Address address, ConsulApiSettings settings, Duration timeout) {
-        this(address, settings, timeout, _ -> {});
+        this(ApiLocation.fixed(address), settings, timeout, _ -> {});
     }
 
     /// @param timeout for the connection, and again for the response, unless a request has its own
     /// @param problems gets what is wrong with the token's file, once per change
-    AgentTransport(Address address, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
-        this.address = address;
+    AgentTransport(ApiLocation location, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
+        this.location = location;
         this.settings = settings;
         this.timeout = timeout;
-        this.endpoints = new EndpointCache(address, settings, problems);
+        this.endpoints = new EndpointCache(location, settings, problems);
     }
 
     Address address() {
-        return address;
+        return location.current();
     }
 
     /// A transport to the agent on another host, with the same port, token and certificates.
     AgentTransport at(String host, Duration limit) {
-        Address other = switch (address) {
+        Address other = switch (address()) {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
@@ -167,7 +167,12 @@ final class AgentTransport {
     }
 
     private <T> ApiAnswer<T> unreachable(IOException error) {
-        String why = ResourceLimits.describe(error).orElse("no answer from " + address + ": " + error.getMessage());
+        String cause = String.valueOf(error.getMessage());
+        if (error instanceof HttpException failure && !failure.isSent()) {
+            cause = endpoints.takeCertificateFault().orElse(cause);
+        }
+        String why = ResourceLimits.describe(error).orElse("no answer from " + address() + ": " + cause);
+        location.expire();
         boolean sent = error instanceof HttpException http && http.isSent();
         return new Unreachable<>(why, sent);
     }

@@ -72,12 +72,12 @@ public final class ConsulClient {
     /// @param own identifies the agent; another agent at the address gets no request that changes anything
     /// @param problems gets what is wrong with the token's file, once per change
     public static ConsulClient own(
-            Address address,
+            ApiLocation location,
             ConsulApiSettings settings,
             ExpectedNode own,
             Duration timeout,
             Consumer<Problem> problems) {
-        return new ConsulClient(new AgentTransport(address, settings, timeout, problems), own);
+        return new ConsulClient(new AgentTransport(location, settings, timeout, problems), own);
     }
 
     /// The API of another server's agent, with the same port, token and certificates.

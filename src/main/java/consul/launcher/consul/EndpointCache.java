@@ -2,39 +2,45 @@ package consul.launcher.consul;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
-import consul.launcher.config.DirectoryListing;
 import consul.launcher.config.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps an [AgentEndpoint], and renews it when a file that the settings name has changed. Tokens and certificates
-/// are often made after the start, and they rotate.
+/// Keeps an [AgentEndpoint], and renews it when the address or a file that the settings name has changed. Tokens and
+/// certificates are often made after the start, and they rotate.
 final class EndpointCache {
 
-    private final Address address;
+    private final ApiLocation location;
     private final ConsulApiSettings settings;
     private final Consumer<Problem> problems;
 
     private @Nullable AgentEndpoint endpoint;
+    private @Nullable Address address;
 
     /// The files' fingerprint at the last attempt to make an endpoint.
     private String lastFingerprint = "";
 
     /// @param problems gets what is wrong with the token's file, once per change
-    EndpointCache(Address address, ConsulApiSettings settings, Consumer<Problem> problems) {
-        this.address = address;
+    EndpointCache(ApiLocation location, ConsulApiSettings settings, Consumer<Problem> problems) {
+        this.location = location;
         this.settings = settings;
         this.problems = problems;
     }
 
     /// @throws TlsException if the certificates have never been usable
     synchronized AgentEndpoint current() throws TlsException {
+        Address now = location.current();
+        if (!now.equals(address)) {
+            address = now;
+            endpoint = null;
+        }
         // Taken before the files are read, so that the next call notices a change in between.
         String fingerprint =
                 settings.files().stream().map(EndpointCache::fingerprint).collect(Collectors.joining());
@@ -49,7 +55,7 @@ final class EndpointCache {
             tokenProblems.forEach(problems);
         }
         try {
-            endpoint = AgentEndpoint.of(address, withToken);
+            endpoint = AgentEndpoint.of(now, withToken);
         } catch (TlsException e) {
             // In the middle of a rotation the old certificates still work.
             if (endpoint == null) {
@@ -59,10 +65,15 @@ final class EndpointCache {
         return endpoint;
     }
 
+    /// What was wrong with the client certificate in the last handshake; each fault is returned once.
+    synchronized Optional<String> takeCertificateFault() {
+        return endpoint == null ? Optional.empty() : endpoint.takeCertificateFault();
+    }
+
     /// A text that changes with the content of a file, or of the files in a directory.
     private static String fingerprint(Path path) {
         try {
-            List<Path> files = Files.isDirectory(path) ? DirectoryListing.of(path) : List.of(path);
+            List<Path> files = Files.isDirectory(path) ? Pem.filesIn(path) : List.of(path);
             StringBuilder fingerprint = new StringBuilder();
             for (Path file : files) {
                 fingerprint.append(file).append(Files.readAttributes(file, "unix:ino,lastModifiedTime,size"));

@@ -1,6 +1,9 @@
 package consul.launcher.consul;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,18 +12,21 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Reads private keys from PEM files: PKCS#8 (`PRIVATE KEY`), as the JDK does, and the older PKCS#1 (`RSA PRIVATE KEY`)
-/// and SEC 1 (`EC PRIVATE KEY`), which `consul tls cert create` writes.
-final class Pem {
+/// Reads certificates and private keys from PEM files as Consul does: one file may hold both, and other text.
+public final class Pem {
 
-    private static final Pattern KEY =
-            Pattern.compile("-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----([^-]+)-----END \\1-----");
+    /// Four times a bundle of all public authorities; keeps a wrong path from filling the launcher's small heap.
+    private static final int LARGEST = 2 << 20;
 
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 4;
@@ -28,25 +34,122 @@ final class Pem {
 
     private Pem() {}
 
-    /// @param publicKey the key's other half, from its certificate
-    /// @throws TlsException if there is no such key, or it has a password
-    static PrivateKey privateKey(Path file, PublicKey publicKey) throws TlsException {
-        try {
-            Matcher key = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-            if (!key.find()) {
-                throw new TlsException(file + " holds no private key without a password");
-            }
-            byte[] der = Base64.getMimeDecoder().decode(key.group(2));
-            if (!key.group(1).equals("PRIVATE KEY")) {
-                der = pkcs8(der, publicKey.getEncoded());
-            }
-            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(der));
-        } catch (TlsException e) {
-            throw e;
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            // RuntimeException: the key is cut off, or not of its certificate's kind.
-            throw new TlsException("can't read a private key from " + file, e);
+    /// The files in a directory of certificates and below it, or the path itself if it is a file.
+    static List<Path> filesIn(Path directory) throws TlsException {
+        try (Stream<Path> entries = Files.walk(directory.toRealPath())) {
+            return entries.filter(Files::isRegularFile).toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw new TlsException("can't read certificates from " + directory, e);
         }
+    }
+
+    /// The certificates of a file, in their order. Damaged ones are skipped.
+    ///
+    /// @throws TlsException if there is none
+    public static List<X509Certificate> certificates(Path file) throws TlsException {
+        String text = read(file, "certificates");
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (PemBlock block : PemBlock.allOf(text)) {
+            certificates.addAll(decode(block::bytes));
+        }
+        if (certificates.isEmpty()) {
+            // The file may be in the binary format, DER.
+            certificates.addAll(decode(() -> text.getBytes(StandardCharsets.ISO_8859_1)));
+        }
+        if (certificates.isEmpty()) {
+            throw new TlsException(file + " holds no certificate: " + whyNo("CERTIFICATE", text));
+        }
+        return certificates;
+    }
+
+    /// Empty for bytes that are no certificates.
+    private static List<X509Certificate> decode(Supplier<byte[]> bytes) {
+        try {
+            var in = new ByteArrayInputStream(bytes.get());
+            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (GeneralSecurityException | RuntimeException | StackOverflowError e) {
+            // The JDK's parser sets no limit to the depth of nested elements.
+            return List.of();
+        }
+    }
+
+    /// The first private key of a file that has no password.
+    ///
+    /// @param publicKey the key's other half, from its certificate
+    /// @throws TlsException if there is no such key
+    static PrivateKey privateKey(Path file, PublicKey publicKey) throws TlsException {
+        String text = read(file, "a private key");
+        List<PemBlock> keys =
+                PemBlock.allOf(text).stream().filter(PemBlock::isKey).toList();
+        if (keys.isEmpty() || keys.getFirst().body().contains("\\n")) {
+            throw new TlsException(file + " holds no private key: " + whyNo("PRIVATE KEY", text));
+        }
+        Optional<PemBlock> key =
+                keys.stream().filter(block -> !block.isEncrypted()).findFirst();
+        if (key.isEmpty()) {
+            throw new TlsException("the key in " + file + " has a password, which 'openssl pkey' removes");
+        }
+        try {
+            return decodeKey(key.get().bytes(), publicKey);
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new TlsException("the key in " + file + " is damaged, or is another certificate's: this one needs an "
+                    + publicKey.getAlgorithm() + " key");
+        }
+    }
+
+    /// Tries PKCS#8, then the older PKCS#1 and SEC 1, which `consul tls cert create` writes. Like Consul, it doesn't
+    /// rely on the block's label.
+    private static PrivateKey decodeKey(byte[] der, PublicKey publicKey) throws GeneralSecurityException {
+        KeyFactory factory = KeyFactory.getInstance(publicKey.getAlgorithm());
+        try {
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(der));
+        } catch (GeneralSecurityException e) {
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8(der, publicKey.getEncoded())));
+        }
+    }
+
+    private static String read(Path file, String what) throws TlsException {
+        if (file.toString().contains("-----BEGIN")) {
+            throw new TlsException("PEM text is given in the place of a file's path");
+        }
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(LARGEST + 1);
+        } catch (IOException e) {
+            throw new TlsException("can't read " + what + " from " + file, e);
+        }
+        if (bytes.length > LARGEST) {
+            throw new TlsException(file + " is larger than 2 MiB");
+        }
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /// Why a text has no usable block with this label. Quotes nothing of it.
+    private static String whyNo(String label, String text) {
+        if (text.isBlank()) {
+            return "it is empty";
+        }
+        if (text.contains("-----\\")) {
+            return "its line breaks are written as \\n";
+        }
+        if (text.contains("-\0-\0-\0")) {
+            return "it is saved as UTF-16, not as UTF-8";
+        }
+        if (text.startsWith("LS0tLS1")) {
+            return "the whole file is encoded in base64";
+        }
+        if (text.contains(label + "-----")) {
+            return "it is cut off or damaged";
+        }
+        if (text.contains("PRIVATE KEY-----")) {
+            return "it has a private key";
+        }
+        if (text.contains("CERTIFICATE-----")) {
+            return "it has a certificate";
+        }
+        return "it has no line BEGIN " + label;
     }
 
     /// Wraps a key of an older format in PKCS#8 (RFC 5208, section 5): a version, the algorithm, and the key as it is.

@@ -1,6 +1,7 @@
 package consul.launcher.consul;
 
 import consul.launcher.config.FileErrors;
+import consul.launcher.config.Variable;
 import java.io.IOException;
 
 /// A certificate or key that can't be used; the message says which file and why.
@@ -14,5 +15,10 @@ public final class TlsException extends IOException {
 
     TlsException(String message) {
         super(message);
+    }
+
+    /// The same fault, with the variable that names the file.
+    TlsException naming(Variable<?> variable) {
+        return new TlsException(getMessage() + "; correct " + variable.name());
     }
 }

@@ -4,6 +4,7 @@ import consul.launcher.command.ApiAddress;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.consul.ApiLocation;
 import consul.launcher.process.RunningAgents;
 import consul.launcher.process.RunningAgents.Agent;
 import java.nio.file.Files;
@@ -19,20 +20,54 @@ import java.util.Set;
 /// that shares the host's process ids sees the agents of other containers too.
 public final class AgentLocator {
 
+    private static final Path PROC = Path.of("/proc");
+
     private AgentLocator() {}
 
     /// The address in the settings, else the first that an agent's arguments lead to, else Consul's default.
     public static Address api(ConsulApiSettings settings, List<List<String>> agents) {
+        return location(settings, agents).current();
+    }
+
+    /// The same for an agent that may not listen yet.
+    static ApiLocation location(ConsulApiSettings settings, List<List<String>> agents) {
         if (settings.address().isPresent()) {
-            return settings.address().get();
+            return ApiLocation.fixed(settings.address().get());
         }
         for (List<String> arguments : agents) {
-            Optional<Address> address = ApiAddress.of(arguments, settings.requiresTls());
-            if (address.isPresent()) {
-                return address.get();
+            Optional<ApiAddress> api = ApiAddress.of(ExplicitSettings.of(arguments), settings.requiresTls());
+            if (api.isPresent() && api.get().isTemplate()) {
+                var search = new ApiSearch(PROC, agent -> isDefinedBy(agent, arguments), settings.requiresTls());
+                return new ApiLocation(api.get().atLoopback(), search::find);
+            }
+            Optional<Address> literal = api.flatMap(ApiAddress::literal);
+            if (literal.isPresent()) {
+                return ApiLocation.fixed(literal.get());
             }
         }
-        return new Address.Tcp(settings.requiresTls(), "127.0.0.1", ConsulApiSettings.PORT);
+        return ApiLocation.fixed(new Address.Tcp(settings.requiresTls(), "127.0.0.1", ConsulApiSettings.PORT));
+    }
+
+    /// For the operator: the address that the launcher has told it, else that of the agent with this data directory.
+    public static ApiLocation locationByData(ConsulApiSettings settings, Path data) {
+        if (settings.address().isPresent()) {
+            return ApiLocation.fixed(settings.address().get());
+        }
+        var search = new ApiSearch(PROC, agent -> uses(agent, data), settings.requiresTls());
+        List<List<String>> agents = RunningAgents.all(PROC).stream()
+                .filter(search.isMeant())
+                .map(Agent::arguments)
+                .toList();
+        return new ApiLocation(api(settings, agents), search::find);
+    }
+
+    /// Arguments that `doctor` has planned may differ from the running agent's, so the data directory counts too.
+    private static boolean isDefinedBy(Agent agent, List<String> arguments) {
+        if (agent.arguments().equals(arguments)) {
+            return true;
+        }
+        Optional<Path> data = ExplicitSettings.dataDirectory(arguments);
+        return data.isPresent() && uses(agent, data.get());
     }
 
     /// The same for a command that replaces the whole state of a cluster: refuses to choose among several agents.

@@ -8,6 +8,7 @@ import consul.launcher.config.MetadataSettings;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.config.Variables;
+import consul.launcher.consul.ApiLocation;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.datadir.NewServerMark;
@@ -73,7 +74,8 @@ final class AgentWatchFactory {
         SteadyClock clock = SteadyClock.start();
         RecoveryFiles files = new RecoveryFiles(data);
         ConsulPause pause = new ConsulPause(control, files, log);
-        ConsulClient client = client();
+        ApiLocation location = AgentLocator.location(settings.consulApi(), List.of(plan.agentArguments()));
+        ConsulClient client = client(location);
         return new WatchedAgent(
                 AgentProfile.of(
                         role, settings, plan.discovery(), identity.instanceId().orElse("")),
@@ -83,7 +85,7 @@ final class AgentWatchFactory {
                 notices(identity),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
                 pause,
-                new Dispatcher(operatorCommand(client, identity, clock), pause, clock, log),
+                new Dispatcher(operatorCommand(location, identity, clock), pause, clock, log),
                 clock);
     }
 
@@ -94,11 +96,10 @@ final class AgentWatchFactory {
         }
     }
 
-    private ConsulClient client() {
+    private ConsulClient client(ApiLocation location) {
         ConsulApiSettings api = settings.consulApi();
-        ConsulApiSettings.Address address = AgentLocator.api(api, List.of(plan.agentArguments()));
         ExpectedNode node = new ExpectedNode(givenNodeId(), data);
-        return ConsulClient.own(address, api, node, API_TIMEOUT, problem -> log.warn(problem.line()));
+        return ConsulClient.own(location, api, node, API_TIMEOUT, problem -> log.warn(problem.line()));
     }
 
     private Optional<String> givenNodeId() {
@@ -107,9 +108,11 @@ final class AgentWatchFactory {
                 .filter(id -> !id.isEmpty());
     }
 
-    private OperatorCommand operatorCommand(ConsulClient client, Identity identity, SteadyClock clock) {
+    private OperatorCommand operatorCommand(ApiLocation location, Identity identity, SteadyClock clock) {
         Map<String, String> variables = new HashMap<>(plan.discovery().implied());
-        variables.put(Variables.CONSUL_HTTP_ADDR.name(), client.address().toString());
+        // Without an address the operator looks for the agent itself.
+        String address = location.isFixed() ? location.current().toString() : "";
+        variables.put(Variables.CONSUL_HTTP_ADDR.name(), address);
         variables.put(Variables.CONSUL_DATA_DIR.name(), data.toString());
         Message.Assignment assignment = new Message.Assignment(
                 variables,

@@ -29,7 +29,6 @@ import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.SteadyClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,7 +91,7 @@ final class TaskFactory {
         ConsulApiSettings api = settings.consulApi();
         ExpectedNode node = new ExpectedNode(known(assignment.nodeId()), files.data());
         // The launcher logs what is wrong with the token's file.
-        return ConsulClient.own(AgentLocator.api(api, List.of()), api, node, timeout, _ -> {});
+        return ConsulClient.own(AgentLocator.locationByData(api, files.data()), api, node, timeout, _ -> {});
     }
 
     private Identity identity() {

@@ -19,8 +19,11 @@ final class CommandParserTest {
     private final CommandLine line = new CommandLine();
     private final Path home;
 
-    CommandParserTest(@TempDir Path home) {
+    CommandParserTest(@TempDir Path home) throws IOException {
         this.home = home;
+        Path self = Files.createDirectories(home.resolve("proc/self"));
+        Files.writeString(self.resolve("status"), Files.readString(Path.of("/proc/self/status")));
+        line.variables.put("CONSUL_CONFIG_DIR", home.toString());
         line.variables.put("CONSUL_SNAPSHOT_URL", "file://" + home);
         line.variables.put("CONSUL_DATA_DIR", home.resolve("none").toString());
         line.variables.put("CONSUL_HTTP_ADDR", "unix://" + home.resolve("no-agent"));
@@ -54,6 +57,16 @@ final class CommandParserTest {
             wait app                        | 64 | unknown argument 'app'
             wait --                         | 64 | usage: consul-launcher wait
             snapshots                       | 64 | did you mean 'snapshot'?
+            recover                         | 64 | did you mean 'recovery'?
+            snapshot list -json=1           | 0  | [ ]
+            snapshot list -json=f           | 0  | there is no snapshot
+            snapshot help                   | 0  | usage: consul-launcher snapshot
+            wait -timeout 1h -timeout 1ms   | 1  | not ready after 0 s
+            wait -timeout soon              | 64 | timeout': 'soon': give a time
+            ready -http-addr=a:1            | 64 | set CONSUL_HTTP_ADDR
+            plan -json /bin/app             | 0  | "argv"
+            plan /bin/app -json             | 0  | command  /bin/app -json
+            plan /bin/app --help            | 0  | command  /bin/app --help
             members                         | 64 | unknown command 'members': see
             recovery aply                   | 64 | did you mean 'apply'?
             ready --votr                    | 64 | voter'?
@@ -67,7 +80,17 @@ final class CommandParserTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"ready", "wait", "version", "help", "recovery", "recovery apply", "snapshot", "snapshot restore"
+            strings = {
+                "plan",
+                "doctor",
+                "ready",
+                "wait",
+                "version",
+                "help",
+                "recovery",
+                "recovery apply",
+                "snapshot",
+                "snapshot restore"
             })
     void explainsEachCommandWithoutRunningIt(String command) {
         assertEquals(0, run(command + " --help"));
@@ -77,6 +100,16 @@ final class CommandParserTest {
         assertEquals(3, line.out.count("usage: consul-launcher " + command), line.out::toString);
         assertFalse(line.out.has("scheduled"));
         assertEquals("", line.err.toString());
+    }
+
+    @Test
+    void takesJsonWithOneDashBehindAnAgentUnlessItIsAValue() {
+        line.variables.put("CONSUL_DISABLE_PERM_MGMT", "1");
+
+        assertEquals(0, run("plan consul agent -dev -node -json"), line.err::toString);
+        assertFalse(line.out.has("argv"));
+        assertEquals(0, run("plan consul agent -dev -json"));
+        assertTrue(line.out.has("argv"));
     }
 
     @Test

@@ -106,8 +106,8 @@ final class DoctorTest {
             CONSUL_HTTP_TOKEN_FILE=/missing           | agent       | CONSUL_HTTP_TOKEN_FILE: can't read /missing | ``
             CONSUL_ACL_AGENT_TOKEN={"a":"b"}          | settings    | CONSUL_ACL_AGENT_TOKEN holds no ACL token | SecretID
             CONSUL_HTTP_ADDR=consul.invalid:8500      | agent       | consul.invalid:8500: unknown host | set CONSUL_HTTP_ADDR
-            CONSUL_HTTP_SSL=true CONSUL_CAPATH=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory | → correct the CONSUL_…
-            CONSUL_HTTP_SSL=true CONSUL_CACERT=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory | → correct the CONSUL_…
+            CONSUL_HTTP_SSL=true CONSUL_CAPATH=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CAPATH | → correct the CONSUL_…
+            CONSUL_HTTP_SSL=true CONSUL_CACERT=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CACERT | → correct the CONSUL_…
             TAG_VALUE=-                               | settings    | TAG_KEY is set without TAG_VALUE | ``
             """)
     void tellsWhatIsWrongWithAVariable(String changes, String thing, String seen, String todo) {
@@ -360,6 +360,8 @@ final class DoctorTest {
         "8500, 127.0.5.10, agent -client 127.0.5.10, true",
         "8503, 127.0.5.9, agent -server -bootstrap-expect=3, true",
         "8503, 127.0.5.9, agent, false",
+        "9301, 127.0.5.9, agent -serf-lan-port=9301, true",
+        "8301, 127.0.5.9, agent -serf-lan-port=9301, false",
         "8503, 127.0.5.9, agent -server -bootstrap-expect=3 -grpc-tls-port=-1, false"
     })
     void tellsWhichPortIsTaken(int port, String address, String command, boolean told) throws IOException {

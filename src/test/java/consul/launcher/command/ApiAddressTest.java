@@ -35,6 +35,12 @@ final class ApiAddressTest {
             -client ' '                            | ^^ | none | none
             '-client= 10.0.0.3 '                   | addresses { http = "" } | http://10.0.0.3:8500 | https://10.0.0.3:8500
             -http-port=9500                        | ^^ | http://127.0.0.1:9500 | https://127.0.0.1:9500
+            -http-port=+09500                      | ^^ | http://127.0.0.1:9500 | https://127.0.0.1:9500
+            -http-port=07500                       | ^^ | http://127.0.0.1:7500 | https://127.0.0.1:7500
+            ^^                                     | ports { http = 020465 } | http://127.0.0.1:8501 | https://127.0.0.1:8501
+            -client=[                              | ^^ | none | none
+            -client=10.0.0.3                       | addresses { http = " " } | http://10.0.0.3:8500 | https://10.0.0.3:8500
+            ^^                                     | client_addr = "10.0.0.2\\n10.0.0.3" | http://10.0.0.2:8500 | https://10.0.0.2:8500
             -https-port=9501                       | ^^ | http://127.0.0.1:8500 | https://127.0.0.1:9501
             ^^                                     | client_addr = "10.0.0.2" ports { http = 9500 } | http://10.0.0.2:9500 | https://10.0.0.2:9500
             -client=10.0.0.3 -http-port=9501       | client_addr = "10.0.0.2" ports { http = 9500 } | http://10.0.0.3:9501 | https://10.0.0.3:9501
@@ -48,7 +54,14 @@ final class ApiAddressTest {
         List<String> all = new ArrayList<>(WordSplitter.split(arguments));
         all.add("-config-dir=" + directory);
 
-        assertEquals(plain, ApiAddress.of(all, false).map(Address::toString).orElse("none"));
-        assertEquals(tls, ApiAddress.of(all, true).map(Address::toString).orElse("none"));
+        assertEquals(plain, literal(all, false));
+        assertEquals(tls, literal(all, true));
+    }
+
+    private static String literal(List<String> arguments, boolean requiresTls) {
+        return ApiAddress.of(ExplicitSettings.of(arguments), requiresTls)
+                .flatMap(ApiAddress::literal)
+                .map(Address::toString)
+                .orElse("none");
     }
 }

@@ -145,7 +145,7 @@ final class SettingsTest {
             AWS_ENDPOINT_URL_EC2 | ec2.example,ftp://ec2.example,http://,http:/x,http://a b | set it to a URL such as https://ec2.eu-central-1.amazonaws.com, or unset it
             CONSUL_HTTP_SSL          | yes,tRUE       | set it to true or false
             CONSUL_HTTP_SSL_VERIFY   | no,fALSE       | set it to true or false
-            CONSUL_TLS_SERVER_NAME   | a.example:8501,https://a.example | give the name in the agent's certificate alone, such as server.dc1.consul
+            CONSUL_TLS_SERVER_NAME   | a.example/v1,https://a.example | give the name in the agent's certificate alone, such as server.dc1.consul
             CONSUL_HTTP_ADDR | 10.0.0.1:0,10.0.0.1:65536,10.0.0.1:http,ftp://10.0.0.1:21,[fd00::1:8500,unix://,http://h/a b | give host:port, http://host:port, https://host:port or unix:///path/of/socket
             CONSUL_LAUNCH_HOOK | a b,ü | set it to the name of a lifecycle hook of the autoscaling group, which has letters, digits, -, _ and / only
             CONSUL_TERMINATION_HOOK | arn:aws:x | set it to the name of a lifecycle hook of the autoscaling group, which has letters, digits, -, _ and / only

@@ -301,7 +301,7 @@ final class ConsulClientTest {
             ExpectedNode node,
             Consumer<Problem> problems) {
         return ConsulClient.own(
-                new Address.Tcp(https, https ? "localhost" : "127.0.0.1", at.getPort()),
+                ApiLocation.fixed(new Address.Tcp(https, https ? "localhost" : "127.0.0.1", at.getPort())),
                 settings(environment),
                 node,
                 PATIENCE,

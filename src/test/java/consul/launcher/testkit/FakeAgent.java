@@ -4,6 +4,7 @@ import static consul.launcher.testkit.MockServers.reply;
 
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Environment;
+import consul.launcher.consul.ApiLocation;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.consul.Member;
@@ -93,7 +94,7 @@ public final class FakeAgent implements AutoCloseable {
     /// As the launcher opens the agent that it started.
     public ConsulClient own(ExpectedNode node) {
         return ConsulClient.own(
-                new ConsulApiSettings.Address.Tcp(false, "127.0.0.1", server.getPort()),
+                ApiLocation.fixed(new ConsulApiSettings.Address.Tcp(false, "127.0.0.1", server.getPort())),
                 ConsulApiSettings.from(new Environment(Map.of())),
                 node,
                 Duration.ofSeconds(30),

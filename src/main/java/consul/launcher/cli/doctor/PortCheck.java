@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks that Consul's default ports are free, by listening on each for a moment.
+/// Checks that the agent's ports are free, by listening on each for a moment.
 /// <https://developer.hashicorp.com/consul/docs/install/ports>
 public record PortCheck(ContainerSettings container, DoctorReport report) {
 
@@ -31,7 +31,7 @@ public record PortCheck(ContainerSettings container, DoctorReport report) {
     public void run(LaunchPlan plan) {
         List<String> taken = takenPorts(plan);
         if (taken.isEmpty()) {
-            report.ok("ports", "Consul's default ports are free");
+            report.ok("ports", "the agent's ports are free");
         } else {
             report.problem(
                     "ports",
@@ -50,18 +50,24 @@ public record PortCheck(ContainerSettings container, DoctorReport report) {
 
         List<String> taken = new ArrayList<>();
         if (server) {
-            tryTcp(bind, SERVER_RPC, taken);
+            tryTcp(bind, port(agent, "-server-port", "ports.server", SERVER_RPC), taken);
         }
-        tryTcpAndUdp(bind, LAN_GOSSIP, taken);
+        tryTcpAndUdp(bind, port(agent, "-serf-lan-port", "ports.serf_lan", LAN_GOSSIP), taken);
         if (server) {
-            tryTcpAndUdp(bind, WAN_GOSSIP, taken);
+            tryTcpAndUdp(bind, port(agent, "-serf-wan-port", "ports.serf_wan", WAN_GOSSIP), taken);
         }
-        tryTcp(client, HTTP, taken);
+        tryTcp(client, port(agent, "-http-port", "ports.http", HTTP), taken);
         if (server && !agent.has("-grpc-tls-port", "ports.grpc_tls")) {
             tryTcp(client, GRPC_TLS, taken);
         }
-        tryTcpAndUdp(client, DNS, taken);
+        tryTcpAndUdp(client, port(agent, "-dns-port", "ports.dns", DNS), taken);
         return taken;
+    }
+
+    /// The port to try. 0, which is always free, stands for one that is turned off or needs a privilege.
+    private static int port(ExplicitSettings agent, String flag, String key, int otherwise) {
+        int port = agent.port(flag, key, otherwise);
+        return port < 1024 ? 0 : port;
     }
 
     /// The address, unless it is a template or a list.

@@ -1,17 +1,14 @@
 package consul.launcher.operator.aws;
 
 import consul.launcher.config.Environment;
-import consul.launcher.config.FileErrors;
 import consul.launcher.config.Variables;
+import consul.launcher.consul.Pem;
+import consul.launcher.consul.TlsException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -36,12 +33,10 @@ record Authorities(List<Certificate> added, List<String> unusable) {
             if (file.isEmpty()) {
                 continue;
             }
-            try (InputStream in = Files.newInputStream(Path.of(file))) {
-                added.addAll(CertificateFactory.getInstance("X.509").generateCertificates(in));
-            } catch (IOException e) {
-                unusable.add(variable + " names " + file + ", which can't be read (" + FileErrors.describe(e) + ")");
-            } catch (CertificateException e) {
-                unusable.add(variable + " names " + file + ", which is not a PEM file of certificates");
+            try {
+                added.addAll(Pem.certificates(Path.of(file)));
+            } catch (TlsException e) {
+                unusable.add(variable + ": " + e.getMessage());
             }
         }
         return new Authorities(added, unusable);
