@@ -50,8 +50,8 @@ final class Launcher {
             case "train" -> new RunCommand(context).train(words);
             case "plan" -> new PlanCommand(context).run(words);
             case "doctor" -> new DoctorCommand(context).run(words);
-            // For the launcher and the build, without words.
-            case "operate" -> new OperateCommand(context).run();
+            // For the launcher and the build.
+            case "operate" -> new OperateCommand(context).run(words);
             case "train-operator" -> OperatorTraining.run(context);
 
             // The words are the launcher's own, and picocli parses them.

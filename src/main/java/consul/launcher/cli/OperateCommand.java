@@ -1,15 +1,18 @@
 package consul.launcher.cli;
 
+import consul.launcher.dispatch.OperatorCommand;
 import consul.launcher.json.JsonException;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
 import consul.launcher.operator.Operator;
 import java.io.IOException;
+import java.util.List;
 
 /// `operate`: the operator process. Only a launcher starts it.
 record OperateCommand(LauncherContext context) {
 
-    int run() {
+    int run(List<String> words) {
+        context.log().setJson(words.contains(OperatorCommand.LOG_JSON));
         try {
             new Operator(context.in(), context.out(), context.log()).run(context.settings());
             return 0;

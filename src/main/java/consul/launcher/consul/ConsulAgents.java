@@ -36,7 +36,12 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     @Override
     public ApiAnswer<AgentReport> self() {
-        return report(own);
+        ApiAnswer<AgentSelf> answer = own.self();
+        if (answer instanceof ApiAnswer.Ok(AgentSelf self) && !self.server()) {
+            // No duty of a client needs its leader, and without a server Consul logs that question as an error.
+            return new ApiAnswer.Ok<>(AgentReport.of(self, ""));
+        }
+        return answer.then(self -> withLeader(self, own));
     }
 
     @Override
@@ -69,7 +74,10 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     }
 
     private static ApiAnswer<AgentReport> report(ConsulClient agent) {
-        return agent.self()
-                .then(self -> agent.leader().then(leader -> new ApiAnswer.Ok<>(AgentReport.of(self, leader))));
+        return agent.self().then(self -> withLeader(self, agent));
+    }
+
+    private static ApiAnswer<AgentReport> withLeader(AgentSelf self, ConsulClient agent) {
+        return agent.leader().then(leader -> new ApiAnswer.Ok<>(AgentReport.of(self, leader)));
     }
 }

@@ -104,18 +104,26 @@ public final class ConsulClient {
 
     /// The status of a server, with the time since it last heard from the leader. Needs no token.
     public AgentStatus statusWithContact() {
-        long asked = System.nanoTime();
-        ApiAnswer<String> leader = leader();
+        AgentStatus status = status();
+        if (!status.hasLeader()) {
+            // Consul may refuse the read then, and logs each refusal as an error.
+            return status;
+        }
         // There is no such service, so the answer is the same with and without ACLs.
         ApiAnswer<Headers> staleRead = transport.headers(get("/v1/health/service/consul-launcher-none?stale"));
-        return new AgentStatus(leader, staleRead.toOptional().flatMap(AgentStatus::lastContact), asked);
+        return new AgentStatus(
+                status.leader(), staleRead.toOptional().flatMap(AgentStatus::lastContact), status.asked());
     }
 
     /// The leader's raft address, empty if this agent knows none. Needs no token.
     public ApiAnswer<String> leader() {
-        ApiAnswer<String> answer = transport.json(get("/v1/status/leader"), JsonNode::asText);
-        // A client that knows no server answers with 500.
+        ApiAnswer<String> answer = leaderOrRefusal();
         return answer.isRefusedWith(500) ? new Ok<>("") : answer;
+    }
+
+    /// As above, but with the status 500 of a client that reaches no server. Consul logs that as an error.
+    public ApiAnswer<String> leaderOrRefusal() {
+        return transport.json(get("/v1/status/leader"), JsonNode::asText);
     }
 
     /// A read that the agent has to forward to the leader, which answers from memory. There is no such service, so the
@@ -154,8 +162,14 @@ public final class ConsulClient {
         return new Foreign<>("the agent at " + address() + " is not the one that this launcher started: " + why.get());
     }
 
+    /// Whether the agent says that ACLs are off. A newer Consul then logs the request of [#lacking] as an error.
+    public boolean hasAclsOff() {
+        ApiAnswer<JsonNode> enabled = transport.json(SELF, json -> json.at("/DebugConfig/ACLsEnabled"));
+        return enabled instanceof Ok(JsonNode value) && value.isBoolean() && !value.booleanValue();
+    }
+
     /// Which of these rules the token lacks; none where ACLs are off. A token that Consul doesn't know is `Denied`.
-    /// Uses the endpoint of Consul's own UI, which checks rules without any effect and logs nothing.
+    /// Uses the endpoint of Consul's own UI, which checks rules without any effect and logs no lacking one.
     ///
     /// @param node the agent's node name; empty if it isn't known
     public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, String node) {

@@ -127,7 +127,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 true,
                 "make the configuration directory writable for the launcher, which as root needs the capabilities CHOWN"
                         + " and DAC_OVERRIDE",
-                _ -> ConfigFile.write(file, ConfigFile.json(secrets), owner, "rw-------"));
+                new PassedSecrets(file, secrets, owner));
     }
 
     /// Gives the Consul binary the capability to listen at ports below 1024.

@@ -127,6 +127,7 @@ public final class Dispatcher implements Operators {
                 process.fulfilled(stepOf(reply.duty()));
                 replied(reply);
             }
+            case Message.Diagnosis diagnosis -> diagnosis.logIfNew(log);
             case Message.StopConsul _ -> process.send(stopConsul(process));
             case Message.StartConsul(String plan) -> process.send(startConsul(plan, process));
             case Message.Heartbeat _, Message.Assignment _, Message.Receipt _, Call _ -> {}

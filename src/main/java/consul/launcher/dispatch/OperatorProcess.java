@@ -43,6 +43,9 @@ final class OperatorProcess {
 
     static OperatorProcess start(OperatorCommand command, Duration longestSilence, Log log) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.words()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        if (log.isJson()) {
+            builder.command(command.wordsForJsonLog());
+        }
         Child child = Child.start(builder, command.session(), Duration.ZERO);
         OperatorProcess operator = new OperatorProcess(child, longestSilence, log);
         operator.expect(HEARTBEAT, longestSilence);

@@ -22,7 +22,7 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
             switch (feature) {
                 case LAUNCH_HOOK -> duties.add(Duty.LAUNCH_HOOK);
                 case RECOVERY -> duties.add(Duty.QUORUM);
-                case REJOIN -> duties.add(Duty.REJOIN);
+                case REJOIN -> duties.addAll(Set.of(Duty.REJOIN, Duty.TAG_CHECK));
                 case SNAPSHOTS -> duties.add(Duty.SNAPSHOT);
                 case LEAVE -> {
                     if (settings.hooks().termination().isPresent()) {

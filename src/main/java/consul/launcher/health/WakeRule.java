@@ -5,6 +5,7 @@ import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Need.Cause;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,12 @@ public record WakeRule(AgentProfile agent, Health health) {
 
     /// After this time Consul's own retries and the slower rejoin go on alone.
     private static final Duration FIRST_JOIN_LIMIT = Duration.ofMinutes(2);
+
+    /// A healthy client knows a leader by then.
+    private static final Duration CLIENT_CHECK_DELAY = Duration.ofSeconds(10);
+
+    /// Stays the same through all elections, so its duty isn't begun anew.
+    private static final Need ONCE = new Need(Cause.STARTING, Instant.EPOCH);
 
     /// An ordinary election is over by then.
     private static final Duration REJOIN_DELAY = Duration.ofSeconds(20);
@@ -46,6 +53,7 @@ public record WakeRule(AgentProfile agent, Health health) {
         }
         return switch (duty) {
             case FIND_SERVERS -> Optional.empty();
+            case TAG_CHECK -> agent.isServer() ? tagCheckOfServer() : tagCheckOfClient();
             case FIRST_JOIN -> firstJoin();
             case REJOIN -> rejoin();
             case QUORUM -> health.hasLeader() ? survey() : outage();
@@ -54,6 +62,24 @@ public record WakeRule(AgentProfile agent, Health health) {
                 when(health.instance().state() == Health.Instance.IN_SERVICE, Cause.IN_SERVICE, health.instance());
             case TERMINATION_HOOK -> terminationHook();
         };
+    }
+
+    /// Falls together with the first join or the first survey, so that one operator does both.
+    private Optional<Need> tagCheckOfServer() {
+        boolean isDue = switch (health.leader().state()) {
+            case NOT_YET -> health.isLeaderlessFor(FIRST_JOIN_DELAY);
+            case KNOWN, SELF, LOST -> true;
+            case UNWATCHED -> false;
+        };
+        return isDue ? Optional.of(ONCE) : Optional.empty();
+    }
+
+    /// For a client that may have found no server, unless its first join searches anyway.
+    private Optional<Need> tagCheckOfClient() {
+        boolean isStuck = health.leader().state() == Leader.NOT_YET && health.isLeaderlessFor(CLIENT_CHECK_DELAY);
+        boolean membersAreHidden = !health.servers().state().listed();
+        boolean nobodySearches = seesFewerServersThan(1) && !agent.has(Duty.FIRST_JOIN);
+        return when(isStuck && (membersAreHidden || nobodySearches), Cause.STARTING, health.leader());
     }
 
     private Optional<Need> firstJoin() {

@@ -85,8 +85,8 @@ final class AgentPlanner {
         var advice = new AgentAdvice(agent, user, diagnostics);
         advice.warnOfUnreadableData(data);
         warnOfMissingConfiguration(agent);
-        List<String> servers =
-                new ConsulSearch(cluster, identity, context.runner()).serversToPass(discovery, diagnostics);
+        List<String> servers = new ConsulSearch(cluster, identity, context.runner())
+                .serversToPass(discovery, diagnostics, context.log());
         var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
         advice.addGeneral(cluster, context.credentials());

@@ -41,7 +41,7 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
 
     /// The addresses that Consul is to join beside its own search. None where that works, or where the launcher will
     /// join the running agent by its API, which doesn't delay the start.
-    public List<String> serversToPass(Discovery discovery, Diagnostics diagnostics) {
+    public List<String> serversToPass(Discovery discovery, Diagnostics diagnostics, Log log) {
         boolean supervises = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
         boolean joinsByApi = supervises && !discovery.hasOwnPace() && !discovery.guardsApi();
         if (!discovery.searchesByTag() || joinsByApi) {
@@ -51,7 +51,7 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         if (obstacle.isEmpty()) {
             return List.of();
         }
-        List<String> addresses = search(discovery, diagnostics);
+        List<String> addresses = search(discovery, diagnostics, log);
         if (addresses.isEmpty()) {
             diagnostics.warn(obstacle.get() + ", and the launcher found no server either: see consul-launcher doctor");
         } else {
@@ -60,7 +60,7 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         return addresses;
     }
 
-    private List<String> search(Discovery discovery, Diagnostics diagnostics) {
+    private List<String> search(Discovery discovery, Diagnostics diagnostics, Log log) {
         if (!settings.problems(Settings.Part.EC2_API).isEmpty()) {
             return List.of();
         }
@@ -68,10 +68,8 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         var assignment = new Message.Assignment(
                 discovery.implied(), "", region, "", SteadyClock.start().origin());
         OperatorCommand operator = OperatorCommand.of(Session.available(settings.environment()), assignment);
-        ServerSearch search = ServerSearch.run(operator, Log.toSlf4j());
-        if (!search.problem().isEmpty()) {
-            diagnostics.warn(search.problem());
-        }
+        ServerSearch search = ServerSearch.run(operator, log);
+        search.problems().forEach(diagnostics::warn);
         return search.addresses();
     }
 

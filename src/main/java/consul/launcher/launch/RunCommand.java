@@ -4,6 +4,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.FailSafe;
 import consul.launcher.config.Log;
 import consul.launcher.config.Problem;
+import consul.launcher.container.PassedSecrets;
 import consul.launcher.container.SetupStep;
 import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
@@ -94,6 +95,7 @@ public final class RunCommand {
 
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
+        log.setJson(LogFormat.isJson(arguments, context.settings().container()));
         return new LaunchPlanner(context).plan(arguments).orThrow();
     }
 
@@ -155,6 +157,17 @@ public final class RunCommand {
         Session session = Session.available(environment);
         Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
-        return new Supervisor(consul, options, watch, log).run();
+        var supervisor = new Supervisor(consul, options, watch, () -> renewSecrets(plan), log);
+        int exitCode = supervisor.run();
+        new StopNote(plan, log).write(supervisor.stopSignal(), exitCode);
+        return exitCode;
+    }
+
+    private void renewSecrets(LaunchPlan plan) {
+        for (SetupStep step : plan.steps()) {
+            if (step.change() instanceof PassedSecrets secrets) {
+                secrets.renew(environment, log);
+            }
+        }
     }
 }

@@ -1,8 +1,10 @@
 package consul.launcher.operator;
 
+import consul.launcher.config.AgentSettings;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Log;
 import consul.launcher.config.Origin;
+import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Sourced;
 import consul.launcher.consul.ConsulAgents;
@@ -17,10 +19,12 @@ import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.hooks.HookTask;
+import consul.launcher.operator.join.DiagnosedSearch;
 import consul.launcher.operator.join.FindServersTask;
 import consul.launcher.operator.join.FirstJoinTask;
 import consul.launcher.operator.join.RejoinTask;
 import consul.launcher.operator.join.ServerJoiner;
+import consul.launcher.operator.join.TagCheckTask;
 import consul.launcher.operator.recovery.QuorumTask;
 import consul.launcher.operator.snapshot.SnapshotTask;
 import consul.launcher.operator.task.Task;
@@ -32,7 +36,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// Makes the task for each duty. All tasks share one observer.
+/// Makes the task for each duty. All tasks share the clients of one observer.
 final class TaskFactory {
 
     private static final Duration API_TIMEOUT = Duration.ofSeconds(3);
@@ -58,13 +62,14 @@ final class TaskFactory {
         this.observer = new Observer(
                 assignment.instanceId(),
                 new ConsulAgents(agent, agent::at),
-                new Ec2Client(settings, this::identity, problem -> log.warn(problem.line())),
+                new Ec2Client(settings, this::identity, this::report),
                 SteadyClock.withOrigin(assignment.clockOrigin()));
     }
 
     Task create(Duty duty) {
         return switch (duty) {
-            case FIND_SERVERS -> new FindServersTask(observer);
+            case FIND_SERVERS -> new FindServersTask(searcher());
+            case TAG_CHECK -> new TagCheckTask(searcher());
             case FIRST_JOIN -> new FirstJoinTask(joiner(), Math::random);
             case REJOIN -> new RejoinTask(joiner(), Math::random);
             case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
@@ -75,7 +80,21 @@ final class TaskFactory {
     }
 
     private ServerJoiner joiner() {
-        return new ServerJoiner(observer, agent, agent::at);
+        return new ServerJoiner(searcher(), agent, agent::at);
+    }
+
+    /// The observer for the duties that search for servers.
+    private Observer searcher() {
+        Optional<AgentSettings.Tag> tag = settings.agent().tag();
+        if (tag.isEmpty()) {
+            return observer;
+        }
+        var search = new DiagnosedSearch(observer.ec2(), tag.get(), launcher::send);
+        return new Observer(observer.instanceId(), observer.agents(), search, observer.clock());
+    }
+
+    private void report(Problem problem) {
+        launcher.send(new Message.Diagnosis("settings", problem.what(), problem.line()));
     }
 
     private Task hook(String name) {

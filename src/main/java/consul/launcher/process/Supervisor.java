@@ -53,6 +53,7 @@ public final class Supervisor implements AgentControl {
     private final ProcessBuilder consul;
     private final Options options;
     private final SupervisorListener listener;
+    private final Runnable beforeReload;
     private final Log log;
     private final EventLoop events = new EventLoop();
 
@@ -69,9 +70,16 @@ public final class Supervisor implements AgentControl {
 
     /// @param consul the whole command and its environment. It gets the launcher's stdin, stdout and stderr
     public Supervisor(ProcessBuilder consul, Options options, SupervisorListener listener, Log log) {
+        this(consul, options, listener, () -> {}, log);
+    }
+
+    /// @param beforeReload runs before Consul gets HUP
+    public Supervisor(
+            ProcessBuilder consul, Options options, SupervisorListener listener, Runnable beforeReload, Log log) {
         this.consul = consul.inheritIO();
         this.options = options;
         this.listener = listener;
+        this.beforeReload = beforeReload;
         this.log = log;
     }
 
@@ -106,6 +114,11 @@ public final class Supervisor implements AgentControl {
             events.runUntil(() -> !stopSignal.isEmpty());
         }
         return exitCode;
+    }
+
+    /// The first stop signal, `TERM` or `INT`; empty text if there was none.
+    public String stopSignal() {
+        return stopSignal;
     }
 
     @Override
@@ -153,9 +166,20 @@ public final class Supervisor implements AgentControl {
             default -> {
                 // A Consul that is ending takes another signal as the order to give up its graceful leave.
                 if (stopSignal.isEmpty() && phase != Phase.LEAVING) {
+                    if (signal.equals("HUP")) {
+                        prepareReload();
+                    }
                     send(signal);
                 }
             }
+        }
+    }
+
+    private void prepareReload() {
+        try {
+            beforeReload.run();
+        } catch (RuntimeException | Error e) {
+            log.error(ResourceLimits.explain(e, "a bug in preparing the reload"));
         }
     }
 

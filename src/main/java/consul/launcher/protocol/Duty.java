@@ -7,6 +7,8 @@ import java.util.Locale;
 public enum Duty {
     /// Lists the servers' addresses before Consul starts, where Consul's own search can't work.
     FIND_SERVERS(Duration.ofMinutes(1)),
+    /// Tries the search by tag once after the start, for the log.
+    TAG_CHECK(Duration.ofMinutes(3)),
     FIRST_JOIN(Duration.ofMinutes(3)),
     REJOIN(Duration.ofMinutes(3)),
     LAUNCH_HOOK(Duration.ofMinutes(2)),

@@ -1,6 +1,7 @@
 package consul.launcher.protocol;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.config.Log;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,27 @@ public sealed interface Message {
 
     /// @param notes what the duty must remember. The launcher keeps them for the next operator
     record Reply(Duty duty, Next next, JsonNode notes) implements Message {}
+
+    /// Something that any duty of any operator may find. The launcher logs it, since it knows what was said before.
+    ///
+    /// @param fault the same for all lines that tell the same; empty text if the topic has no fault
+    record Diagnosis(String topic, String fault, String line) implements Message {
+
+        /// Warns of a new fault, and says when a topic's faults are mended.
+        public void logIfNew(Log log) {
+            if (fault.isEmpty()) {
+                boolean hadFaults = log.faults().clear(topic);
+                if (hadFaults) {
+                    log.info(line);
+                }
+                return;
+            }
+            boolean isNew = log.faults().add(topic, fault);
+            if (isNew) {
+                log.warn(line);
+            }
+        }
+    }
 
     record StopConsul() implements Message {}
 

@@ -6,6 +6,7 @@ import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import consul.launcher.protocol.Message.Assignment;
 import consul.launcher.protocol.Message.Call;
+import consul.launcher.protocol.Message.Diagnosis;
 import consul.launcher.protocol.Message.Heartbeat;
 import consul.launcher.protocol.Message.Receipt;
 import consul.launcher.protocol.Message.Reply;
@@ -47,6 +48,11 @@ public final class MessageCodec {
                 json.put("next", writeNext(reply.next()));
                 json.set("notes", reply.notes());
             }
+            case Diagnosis diagnosis -> {
+                json.put("topic", diagnosis.topic());
+                json.put("fault", diagnosis.fault());
+                json.put("line", diagnosis.line());
+            }
             case StartConsul start -> json.put("plan", start.plan());
             case Receipt receipt -> json.put("error", receipt.error());
             case StopConsul _, Heartbeat _ -> {}
@@ -68,6 +74,8 @@ public final class MessageCodec {
             case "Assignment" -> readAssignment(json);
             case "Call" -> readCall(json);
             case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), readNotes(json));
+            case "Diagnosis" ->
+                new Diagnosis(Json.text(json, "topic"), Json.text(json, "fault"), Json.text(json, "line"));
             case "StopConsul" -> new StopConsul();
             case "StartConsul" -> new StartConsul(Json.text(json, "plan"));
             case "Receipt" -> new Receipt(Json.text(json, "error"));

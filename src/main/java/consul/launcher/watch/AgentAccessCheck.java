@@ -58,7 +58,12 @@ final class AgentAccessCheck {
             return;
         }
         phase = Phase.IDENTIFIED;
-        if (status.hasLeader()) {
+        if (!status.hasLeader()) {
+            return;
+        }
+        if (self instanceof ApiAnswer.Ok && agent.hasAclsOff()) {
+            finish();
+        } else {
             checkRules(self instanceof ApiAnswer.Ok(AgentSelf known) ? known.nodeName() : "");
         }
     }
@@ -92,6 +97,10 @@ final class AgentAccessCheck {
             warn(Feature.withoutRules(features, lacking) + ": " + Feature.REMEDY);
             return;
         }
+        finish();
+    }
+
+    private void finish() {
         phase = Phase.DONE;
         if (hadProblem) {
             log.info("the agent is this launcher's own, and its token has the rules that are needed");

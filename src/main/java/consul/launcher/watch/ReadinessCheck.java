@@ -14,12 +14,17 @@ final class ReadinessCheck {
 
     private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
 
+    /// Limits how late it is noticed that the same leader can be reached again.
+    private static final int MAX_SKIPPED_POLLS = 10;
+
     private final WatchedAgent agent;
     private final ReadyFile file;
     private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
 
+    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private String lastLeader = "";
     private boolean ready;
     private boolean leaderWasSlow;
     private boolean stopped;
@@ -33,6 +38,11 @@ final class ReadinessCheck {
     }
 
     void poll(AgentStatus status) {
+        String leader = status.knownLeader().orElse("");
+        if (ready || !leader.equals(lastLeader)) {
+            backoff.reset();
+        }
+        lastLeader = leader;
         boolean wasReady = ready;
         ready = check(status);
         if (ready) {
@@ -73,11 +83,21 @@ final class ReadinessCheck {
         if (!restore.isOver()) {
             return false;
         }
+        return reaches(status.knownLeader().orElseThrow());
+    }
+
+    /// Consul logs each failed read as an error, so a leader that stays out of reach is tried less and less often.
+    private boolean reaches(String leader) {
+        if (backoff.skipsPoll()) {
+            return false;
+        }
         long start = System.nanoTime();
-        Optional<String> problem =
-                Readiness.problemReaching(agent.client(), status.knownLeader().orElseThrow());
+        Optional<String> problem = Readiness.problemReaching(agent.client(), leader);
         leaderWasSlow = System.nanoTime() - start >= SLOW_ANSWER.toNanos();
-        problem.ifPresent(why -> changes.info("not ready: " + why));
+        if (problem.isPresent()) {
+            backoff.failed();
+            changes.info("not ready: " + problem.get());
+        }
         return problem.isEmpty();
     }
 

@@ -49,7 +49,7 @@ final class StatusProbe {
     }
 
     /// Consul logs an error whenever a client without a server is asked for its leader. So the client is asked only
-    /// if it sees a living server, and less and less often if ACLs hide its members.
+    /// if it sees a living server, and less and less often if ACLs hide its members or no server answers.
     private ApiAnswer<String> leaderOfUnreadyClient() {
         if (backoff.skipsPoll()) {
             return NO_LEADER;
@@ -60,9 +60,18 @@ final class StatusProbe {
             return agent.leader();
         }
         if (servers instanceof ApiAnswer.Refused) {
-            return agent.leader();
+            return askForLeader();
         }
-        return servers.then(seen -> seen.stream().anyMatch(Member::isLiveServer) ? agent.leader() : NO_LEADER);
+        return servers.then(seen -> seen.stream().anyMatch(Member::isLiveServer) ? askForLeader() : NO_LEADER);
+    }
+
+    private ApiAnswer<String> askForLeader() {
+        ApiAnswer<String> leader = agent.leaderOrRefusal();
+        if (leader instanceof ApiAnswer.Refused<String> refused && refused.status() == 500) {
+            backoff.failed();
+            return NO_LEADER;
+        }
+        return leader;
     }
 
     private AgentStatus counted(AgentStatus status) {

@@ -43,6 +43,13 @@ final class WakeRuleTest {
             FIRST_JOIN       | CLIENT | LOST      | 10  | 0 | RUNNING     | -
             FIRST_JOIN       | SERVER | NOT_YET   | 2   | 2 | RUNNING     | STARTING
             FIRST_JOIN       | SERVER | NOT_YET   | 2   | 3 | RUNNING     | -
+            TAG_CHECK        | SERVER | NOT_YET   | 1   | 3 | RUNNING     | -
+            TAG_CHECK        | SERVER | NOT_YET   | 2   | 3 | RUNNING     | STARTING
+            TAG_CHECK        | SERVER | KNOWN     | 0   | 3 | RUNNING     | STARTING
+            TAG_CHECK        | CLIENT | NOT_YET   | 9   | 0 | RUNNING     | -
+            TAG_CHECK        | CLIENT | NOT_YET   | 10  | 0 | RUNNING     | STARTING
+            TAG_CHECK        | CLIENT | NOT_YET   | 600 | 1 | RUNNING     | -
+            TAG_CHECK        | CLIENT | KNOWN     | 600 | 3 | RUNNING     | -
             REJOIN           | CLIENT | LOST      | 19  | 0 | RUNNING     | -
             REJOIN           | CLIENT | LOST      | 20  | 0 | RUNNING     | NO_LEADER
             REJOIN           | CLIENT | LOST      | 600 | 1 | RUNNING     | -

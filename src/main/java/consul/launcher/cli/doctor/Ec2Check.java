@@ -10,6 +10,7 @@ import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.join.DiagnosedSearch;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -84,11 +85,7 @@ public final class Ec2Check {
         if (running > 0) {
             report.ok("tag", running + " running with " + tag);
         } else {
-            report.problem(
-                    "tag",
-                    "no running instance carries " + tag,
-                    "correct TAG_KEY and TAG_VALUE (upper and lower case count), or tag the instances: in the"
-                            + " autoscaling group with PropagateAtLaunch");
+            report.problem("tag", DiagnosedSearch.nobodyCarries(tag));
         }
     }
 }

@@ -4,7 +4,6 @@ import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
-import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -41,16 +40,13 @@ public record ServerJoiner(Observer observer, ConsulClient agent, Function<Strin
                     + own.self().describe());
             return;
         }
-        switch (tagged.get()) {
-            case AwsFailure failure ->
-                step.warn(failure.detail(), why + ", and the servers can't be looked for: " + failure.message());
-            case Instances found -> {
-                Decision<List<Ec2Instance>> decision =
-                        JoinPolicy.decide(observer.instanceId(), self, members, found.all());
-                if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
-                    step.info(why + ": " + joinEach(unknown, self));
-                }
-            }
+        if (!(tagged.get() instanceof Instances found)) {
+            // DiagnosedSearch has reported why.
+            return;
+        }
+        Decision<List<Ec2Instance>> decision = JoinPolicy.decide(observer.instanceId(), self, members, found.all());
+        if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
+            step.info(why + ": " + joinEach(unknown, self));
         }
     }
 

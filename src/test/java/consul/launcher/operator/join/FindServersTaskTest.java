@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
-import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import consul.launcher.operator.aws.AwsFailure;
@@ -32,7 +31,7 @@ final class FindServersTaskTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("9", 9);
 
-    private ServerSearch search(TaggedInstances ec2) throws JsonException {
+    private List<String> search(TaggedInstances ec2) throws JsonException {
         Agents agents = new ConsulAgents(agent.open(), _ -> agent.open());
         Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
 
@@ -41,7 +40,7 @@ final class FindServersTaskTest {
         assertEquals(new Next.Done(), next);
         assertEquals(List.of(), agent.asked, "Consul doesn't run yet");
         JsonNode notes = step.reply(next).notes();
-        return new ServerSearch(Json.list(notes, "addresses", Json::text), Json.text(notes, "problem"));
+        return Json.list(notes, "addresses", Json::text);
     }
 
     private static Ec2Instance instance(int number, State state) {
@@ -57,7 +56,7 @@ final class FindServersTaskTest {
                 instance(4, State.PENDING),
                 new Ec2Instance("i-00000005", State.PENDING, Optional.empty())));
 
-        assertEquals(new ServerSearch(List.of("10.0.0.1", "10.0.0.4"), ""), search(() -> tagged));
+        assertEquals(List.of("10.0.0.1", "10.0.0.4"), search(() -> tagged));
     }
 
     @Test
@@ -66,13 +65,13 @@ final class FindServersTaskTest {
                 .mapToObj(number -> instance(number, State.RUNNING))
                 .toList();
 
-        assertEquals(16, search(() -> new Instances(fleet)).addresses().size());
+        assertEquals(16, search(() -> new Instances(fleet)).size());
     }
 
     @Test
-    void saysWhyEc2DidNotAnswer() throws JsonException {
+    void listsNoneIfEc2DoesNotAnswer() throws JsonException {
         AwsFailure denied = new AwsFailure(AwsFailure.Kind.DENIED, "ec2:DescribeInstances", "denied; allow it");
 
-        assertEquals(new ServerSearch(List.of(), "denied; allow it"), search(() -> denied));
+        assertEquals(List.of(), search(() -> denied));
     }
 }
