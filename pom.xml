@@ -450,6 +450,10 @@
                                     </filterset>
                                 </copy>
                                 <copy file="${project.basedir}/LICENSE" todir="${launcher.directory}"/>
+                                <!-- Messages point to these pages. -->
+                                <copy todir="${launcher.directory}/docs">
+                                    <fileset dir="${project.basedir}/docs"/>
+                                </copy>
                                 <chmod perm="755">
                                     <fileset dir="${launcher.directory}" includes="consul-launcher *.sh"/>
                                 </chmod>
@@ -581,6 +585,10 @@
                                 <from>${project.basedir}/docs</from>
                                 <into>/opt/consul-launcher</into>
                                 <includes>licences.md</includes>
+                            </path>
+                            <path>
+                                <from>${project.basedir}/docs</from>
+                                <into>/opt/consul-launcher/docs</into>
                             </path>
                             <path>
                                 <from>${launcher.directory}</from>

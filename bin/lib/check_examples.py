@@ -6,6 +6,7 @@ as JSON, what each container that runs the launcher is started with, instead of 
 JSON, what AWS's models say of shapes and members such as ecs.HealthCheck.retries.
 """
 
+import contextlib
 import difflib
 import fnmatch
 import functools
@@ -17,8 +18,8 @@ from pathlib import Path
 
 import botocore.session
 import botocore.validate
-import yaml
 from botocore import xform_name
+from example_files import Unreadable, files_in, load
 
 REQUESTS = {
     "-task.json": ("ecs", "RegisterTaskDefinition"),
@@ -28,6 +29,7 @@ REQUESTS = {
     "-discovery.json": ("servicediscovery", "CreateService"),
     "-ingress.json": ("ec2", "AuthorizeSecurityGroupIngress"),
 }
+TEMPLATES = (".yaml", ".yml")
 # Actions of policies that are no operations of the API.
 NO_OPERATIONS = {"s3": ["ListBucket"]}
 PRIMITIVES = {
@@ -62,6 +64,24 @@ ARN = re.compile(r"arn:[\w-]+:[\w-]+:([^:]*):([^:]*):")
 ECR = re.compile(r"([^./]+)\.dkr\.ecr(?:-fips)?\.([^.]+)\.amazonaws\.com")
 COMMAND = re.compile(r"\baws ([a-z0-9-]+) ([a-z0-9-]+)((?:\s+\\?\s*(?!aws )(?:--?[\w-]+|[^\s`|)]+))*)")
 mistakes = []
+
+
+@contextlib.contextmanager
+def checking(where):
+    """Reports a file that can't be read, or lacks the form that a check relies on, as a mistake."""
+    try:
+        yield
+    except Unreadable as error:
+        mistakes.append(f"{where}: {error}")
+    except KeyError as error:
+        mistakes.append(f"{where}: {error.args[0]} is missing")
+    except (AttributeError, IndexError, TypeError, ValueError) as error:
+        mistakes.append(f"{where}: a value has another form than in docs/examples ({error})")
+
+
+def as_list(value):
+    """A policy may have a single value in the place of a list."""
+    return value if isinstance(value, list) else [value]
 
 
 def sources(pattern):
@@ -102,24 +122,23 @@ def enums(value, shape, where):
 
 def request(file, service, operation):
     shape = session().get_service_model(service).operation_model(operation).input_shape
-    content = json.loads(file.read_text())
+    content = load(file)
     report = botocore.validate.ParamValidator().validate(content, shape).generate_report()
     mistakes.extend(f"{file.name}: {line}" for line in report.splitlines())
     enums(content, shape, file.name)
 
 
 def policy(file):
-    content = json.loads(file.read_text())
+    content = load(file)
     if content.get("Version") != "2012-10-17":
         mistakes.append(f"{file.name}: the version of a policy is 2012-10-17")
     of_a_role = file.name == "trust-policy.json"
     services = set(session().get_available_services())
-    for statement in content["Statement"]:
+    for statement in as_list(content["Statement"]):
         known = {"Sid", "Effect", "Action", "Condition", "Principal" if of_a_role else "Resource"}
         if set(statement) - known:
             mistakes.append(f"{file.name}: unknown element in {sorted(statement)}")
-        actions = statement["Action"]
-        for action in [actions] if isinstance(actions, str) else actions:
+        for action in as_list(statement["Action"]):
             service, _, name = action.partition(":")
             model = session().get_service_model(service) if service in services else None
             if model is None or name not in [*model.operation_names, *NO_OPERATIONS.get(service, [])]:
@@ -131,7 +150,7 @@ def is_function(value):
 
 
 def template(specification, file):
-    content = yaml.safe_load(file.read_text())
+    content = load(file)
     names = set(content["Resources"]) | set(content.get("Parameters", {}))
     references(content["Resources"], names, file.name)
     references(content.get("Outputs", {}), names, file.name)
@@ -228,21 +247,21 @@ def choices(parameters):
 
 def declared(directory):
     """Groups of what belongs together: task definitions by family, services, tags that autoscaling groups give instances."""
-    files = sorted(Path(directory).iterdir())
+    files = files_in(directory)
     families = {}
     services = []
     for file in files:
         if file.suffix == ".json":
-            content = json.loads(file.read_text())
+            content = load(file)
             if "containerDefinitions" in content:
                 families[content["family"]] = (file.name, content)
             elif "taskDefinition" in content:
                 services.append((file.name, content))
     groups = [(families, services, [])]
     for file in files:
-        if file.suffix == ".yaml":
-            content = yaml.safe_load(file.read_text())
-            for parameters in choices(content["Parameters"]):
+        if file.suffix in TEMPLATES:
+            content = load(file)
+            for parameters in choices(content.get("Parameters", {})):
                 families, services, tags = {}, [], []
                 for name, resource in content["Resources"].items():
                     if "Properties" not in resource:
@@ -263,7 +282,7 @@ def variables(container):
 
 
 def is_agent(container):
-    return "consul-launcher" in str(container["image"]) and container.get("command", [""])[0] == "agent"
+    return "consul-launcher" in str(container["image"]) and container.get("command", [])[:1] == ["agent"]
 
 
 def given_flags(container):
@@ -346,22 +365,42 @@ def own_values(where, value, name=""):
 
 def together(directory):
     """What no model says: that the parts fit each other, and that a deployment can go on and keeps the quorum."""
-    readable = []
-    for file in Path(directory).glob("execution-role-policy.json"):
-        readable += [statement["Resource"] for statement in json.loads(file.read_text())["Statement"]]
+    files = {file.name: file for file in files_in(directory)}
+    role = files.get("execution-role-policy.json")
     for families, services, tags in declared(directory):
         for where, definition in families.values():
-            for container in definition["containerDefinitions"]:
-                one_container(f"{where}: {container['name']}", definition, container)
-                for secret in container.get("secrets", []):
-                    if where.endswith(".json") and not any(fnmatch.fnmatch(secret["valueFrom"], it) for it in readable):
-                        mistakes.append(f"{where}: execution-role-policy.json doesn't allow to read {secret['valueFrom']}")
+            with checking(where):
+                for container in definition["containerDefinitions"]:
+                    one_container(f"{where}: {container['name']}", definition, container)
+                    if role and where.endswith(".json"):
+                        readable_secrets(where, container, role)
         for where, service in services:
-            if service["taskDefinition"] not in families:
-                mistakes.append(f"{where}: no example has the task definition {service['taskDefinition']}")
-            else:
-                one_service(where, service, families[service["taskDefinition"]][1])
+            # A family may be named by its ARN, and with a revision.
+            family = str(service.get("taskDefinition")).rpartition("/")[2].partition(":")[0]
+            # The task definition of a-service.json is in a-task.json, which a copy may lack.
+            task_is_there = not where.endswith(".json") or where.replace("-service", "-task") in files
+            if family in families:
+                with checking(where):
+                    one_service(where, service, families[family][1])
+            elif task_is_there:
+                mistakes.append(f"{where}: no example has the task definition {family}")
         one_cluster(families, tags)
+
+
+def readable_secrets(where, container, role):
+    statements = as_list(load(role)["Statement"])
+    readable = [resource for statement in statements for resource in as_list(statement.get("Resource", []))]
+    for secret in container.get("secrets", []):
+        # The name of a JSON key may follow the seven parts of a secret's ARN.
+        arn = ":".join(secret["valueFrom"].split(":")[:7])
+        if not any(fnmatch.fnmatch(arn, pattern) for pattern in readable):
+            mistakes.append(f"{where}: {role.name} doesn't allow to read {secret['valueFrom']}")
+
+
+def seconds(duration):
+    """Of a duration such as 1m40s; a number alone means seconds."""
+    units = {"ms": 0.001, "": 1, "s": 1, "m": 60, "h": 3600, "d": 86400}
+    return sum(float(number) * units[unit] for number, unit in re.findall(r"(\d+(?:\.\d+)?) *(ms|[smhd]?)", duration))
 
 
 def one_container(where, definition, container):
@@ -399,7 +438,7 @@ def one_container(where, definition, container):
             mistakes.append(f"{where}: Consul has no flag -{name}{meant(name, FLAGS, '-')}")
     environment = variables(container)
     own = environment.get("CONSUL_STOP_TIMEOUT", DEFAULT_STOP_TIMEOUT)
-    if int(own.removesuffix("s")) >= stop:
+    if seconds(own) >= stop:
         mistakes.append(f"{where}: CONSUL_STOP_TIMEOUT {own} is not below stopTimeout {stop}")
     patience = check.get("interval", 30) * check.get("retries", 3)
     if check and patience < LEADERLESS:
@@ -408,7 +447,7 @@ def one_container(where, definition, container):
         mistakes.append(f"{where}: nothing keeps /consul/data")
     if "TAG_KEY" in environment and not definition.get("taskRoleArn"):
         mistakes.append(f"{where}: without a task role nobody is found by tag")
-    if definition["networkMode"] == "awsvpc" and is_server(container) and "TAG_KEY" in environment:
+    if definition.get("networkMode") == "awsvpc" and is_server(container) and "TAG_KEY" in environment:
         mistakes.append(f"{where}: the tag leads to the instances' addresses, and in awsvpc mode a task has its own")
 
 
@@ -419,7 +458,7 @@ def one_service(where, service, definition):
     desired = 2 if daemon else int(service["desiredCount"])
     least = math.ceil(desired * deployment["minimumHealthyPercent"] / 100)
     most = math.floor(desired * deployment["maximumPercent"] / 100)
-    if least >= desired and (most <= desired or definition["networkMode"] == "host"):
+    if least >= desired and (most <= desired or definition.get("networkMode") == "host"):
         mistakes.append(f"{where}: of {desired} tasks {least} must stay, so no deployment ever begins")
     if daemon and least == 0:
         mistakes.append(f"{where}: a deployment stops the tasks of all instances at once")
@@ -434,7 +473,7 @@ def one_service(where, service, definition):
         expected = variables(container).get("BOOTSTRAP_EXPECT")
         if expected != str(desired):
             mistakes.append(f"{where}: {desired} tasks, but BOOTSTRAP_EXPECT is {expected}")
-    if (definition["networkMode"] == "awsvpc") != ("networkConfiguration" in service):
+    if (definition.get("networkMode") == "awsvpc") != ("networkConfiguration" in service):
         mistakes.append(f"{where}: networkConfiguration belongs to awsvpc mode, and to no other")
     for constraint in service.get("placementConstraints", []):
         if constraint["type"] == "memberOf" and not EXPRESSION.fullmatch(constraint["expression"]):
@@ -506,32 +545,37 @@ def documentation(names):
     print(json.dumps(texts))
 
 
+def one_file(specification, file):
+    matching = [model for ending, model in REQUESTS.items() if file.name.endswith(ending)]
+    if matching:
+        request(file, *matching[0])
+    elif file.name.endswith("-policy.json"):
+        policy(file)
+    elif file.suffix in TEMPLATES:
+        template(specification, file)
+    else:
+        endings = ", ".join([*REQUESTS, "-policy.json", *TEMPLATES])
+        raise Unreadable(f"no model is known for this file: its name must end in one of {endings}")
+
+
 def examples(specification, directory):
     specification = json.loads(Path(specification).read_text())
-    checked = 0
-    filled_in = []
-    for file in sorted(Path(directory).iterdir()):
-        matching = [model for ending, model in REQUESTS.items() if file.name.endswith(ending)]
-        if matching:
-            request(file, *matching[0])
-        elif file.name.endswith("-policy.json"):
-            policy(file)
-        elif file.suffix == ".yaml":
-            template(specification, file)
-        # Policies of Consul's own are checked by a test with a real one.
-        elif file.name == "README.md" or file.suffix == ".hcl":
-            continue
-        else:
-            mistakes.append(f"{file.name}: no model is known for this file")
-        if file.suffix in (".json", ".yaml"):
-            filled_in.append(file)
-        checked += 1
+    # Policies of Consul's own are checked by a test with a real one.
+    files = [file for file in files_in(directory) if file.suffix not in (".md", ".hcl")]
+    if not files:
+        mistakes.append(f"{directory} has no file to check: copy some from docs/examples")
+    readable = []
+    for file in files:
+        with checking(file.name):
+            one_file(specification, file)
+            readable.append(file)
     # Whatever isn't what a model says may lack what the rest looks at.
     if not mistakes:
-        together(directory)
-    for file in filled_in:
-        own_values(file.name, yaml.safe_load(file.read_text()))
-    return checked, "examples are what AWS's models say"
+        with checking(directory):
+            together(directory)
+    for file in readable:
+        own_values(file.name, load(file))
+    return len(files), "examples are what AWS's models say"
 
 
 def main(specification, directory, mode="check", *more):
@@ -557,4 +601,8 @@ def main(specification, directory, mode="check", *more):
     sys.exit(1 if mistakes or not checked else 0)
 
 
-main(*sys.argv[1:])
+try:
+    main(*sys.argv[1:])
+except OSError as failure:
+    print(f"{failure.filename}: {failure.strerror.lower()}")
+    sys.exit(1)

@@ -11,6 +11,15 @@ fail() {
     exit 1
 }
 
+# Prints an image's name without its tag. A colon before a slash belongs to the registry's port.
+repository_of() {
+    if [[ ${1##*/} == *:* ]]; then
+        printf '%s\n' "${1%:*}"
+    else
+        printf '%s\n' "$1"
+    fi
+}
+
 # Whether the directory holds a complete JDK 25, and not only a runtime.
 is_jdk25() {
     [[ -x $1/bin/javac && -r $1/release ]] && grep -q '^JAVA_VERSION="25[."]' "$1/release"

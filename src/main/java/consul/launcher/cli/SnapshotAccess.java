@@ -44,7 +44,9 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
         if (name.equals(LATEST)) {
             if (snapshots.isEmpty()) {
                 throw new LaunchException(
-                        LaunchException.FAILED, "there is no snapshot: take one with consul-launcher snapshot save");
+                        LaunchException.FAILED,
+                        "there is no snapshot: take one with consul-launcher snapshot save;"
+                                + " a file that consul snapshot save made is restored by consul snapshot restore FILE");
             }
             return snapshots.getFirst();
         }

@@ -69,6 +69,7 @@ final class SnapshotCommand {
             customSynopsis = "consul-launcher snapshot inspect [--json] [NAME|latest]",
             description = "Fetch and verify a snapshot, and print what it holds.")
     void inspect(@Mixin Format format, @Mixin Selection selection) throws IOException {
+        ForeignSnapshot.refuse(selection.name, "inspect", context.settings().snapshot());
         SnapshotAccess access = SnapshotAccess.open(context);
         StoredSnapshot snapshot = SnapshotAccess.find(access.store().list(), selection.name);
         try (SnapshotAccess.LocalCopy copy = access.newLocalCopy()) {
@@ -93,6 +94,7 @@ final class SnapshotCommand {
                     boolean yes,
             @Mixin Selection selection)
             throws IOException {
+        ForeignSnapshot.refuse(selection.name, "restore", context.settings().snapshot());
         Confirmation confirmation = yes ? Confirmation.GIVEN : Confirmation.ASK;
         new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation);
     }

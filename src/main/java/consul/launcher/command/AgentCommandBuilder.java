@@ -38,6 +38,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
             for (FlagRule rule : rules()) {
                 flags.addAll(rule.apply(explicit, diagnostics));
             }
+            new NetworkFlags(agent, identity, host, diagnostics).warnOfOpenApi();
         }
         flags.addAll(explicit.arguments().asFlags());
         return flags;

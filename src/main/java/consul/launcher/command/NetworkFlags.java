@@ -2,6 +2,7 @@ package consul.launcher.command;
 
 import consul.launcher.command.ExplicitSettings.Setting;
 import consul.launcher.config.AgentSettings;
+import consul.launcher.config.Docs;
 import consul.launcher.config.IpAddress;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Sourced;
@@ -87,7 +88,21 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
             diagnostics.warn("-client=0.0.0.0, though whether this task uses host networking isn't known; give"
                     + " -client=127.0.0.1 if it does");
         }
-        return List.of(Flag.of(Origin.byDefault("every interface of the container"), "-client=0.0.0.0"));
+        String scope = usesHostNetwork() ? "every interface of the instance" : "every interface of the container";
+        return List.of(Flag.of(Origin.byDefault(scope), "-client=0.0.0.0"));
+    }
+
+    /// With host networking no port mapping stands between the API and the instance's network.
+    void warnOfOpenApi() {
+        var api = new ApiExposure(agent.explicit());
+        String derivedClient = agent.isServer() ? "0.0.0.0" : "127.0.0.1";
+        Optional<String> cause = api.missingProtection();
+        if (cause.isPresent() && api.listensEverywhere(derivedClient) && usesHostNetwork()) {
+            diagnostics.warn(
+                    "with host networking the HTTP API is open on every interface of the instance, and " + cause.get()
+                            + ", so whoever reaches it can read and change everything: restrict its port by security group,"
+                            + " and enable ACLs with default_policy deny (" + Docs.page("acl.md") + ")");
+        }
     }
 
     private boolean usesHostNetwork() {

@@ -1,6 +1,7 @@
 package consul.launcher.health;
 
 import consul.launcher.command.AgentRole;
+import consul.launcher.config.Docs;
 import consul.launcher.config.LeaveMode;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
@@ -21,7 +22,7 @@ public enum Feature {
 
     /// What to do about a token that lacks rules.
     public static final String REMEDY =
-            "set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a token with the rules in docs/guide.md";
+            "set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a token with the rules in " + Docs.page("guide.md");
 
     private final String text;
 

@@ -6,15 +6,30 @@ import consul.launcher.config.ContainerSettings.Mode;
 import consul.launcher.config.Settings;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Warnings and notes about an agent that will be started. None of them stops the launch.
 ///
 /// @param user the one that Consul runs as
 record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnostics) {
+
+    /// What Consul opens in its data directory at the start.
+    private static final List<String> DATA =
+            List.of("node-id", "serf", "serf/local.snapshot", "serf/local.keyring", "services", "checks");
+
+    private static final List<String> SERVER_DATA =
+            List.of("raft", "raft/peers.json", "raft/raft.db", "raft/wal", "raft/snapshots", "serf/remote.keyring");
+
+    /// Where Consul's configuration names TLS files: at its top, or since 1.12 below `tls`.
+    private static final List<String> TLS_SECTIONS =
+            List.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.");
 
     /// Adds what holds for `agent …` and `consul agent …` alike.
     void addGeneral(Settings settings, ProcessCredentials self) {
@@ -25,6 +40,7 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
                 warnOfUnreadableFiles(dropped);
             }
         }
+        warnOfUnreadableTlsFiles();
         noteFiles();
         agent.role().ifPresent(role -> WatchNotes.add(settings, role, diagnostics));
     }
@@ -45,6 +61,23 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
         }
     }
 
+    private void warnOfUnreadableTlsFiles() {
+        Set<String> files = new LinkedHashSet<>();
+        for (String section : TLS_SECTIONS) {
+            for (String key : List.of("ca_file", "cert_file", "key_file")) {
+                agent.explicit().value(section + key).ifPresent(files::add);
+            }
+        }
+        for (String file : files) {
+            // Unlike Path.of, File takes any text.
+            if (new File(file).isFile()) {
+                Optional<String> refusal = refusalToRead(Path.of(file));
+                refusal.ifPresent(
+                        why -> diagnostics.warn(why + ", so Consul won't start: give it to Consul's user (chown)"));
+            }
+        }
+    }
+
     private void noteFiles() {
         List<String> files =
                 agent.explicit().files().stream().map(Path::toString).toList();
@@ -54,17 +87,34 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
     }
 
     /// Only the user who wrote Consul's data can read it, and a new image or setting may change Consul's user.
+    /// A recovery by hand can leave files of root's there too.
     void warnOfUnreadableData(Path data) {
         if (!agent.isClusterMember()) {
             return;
         }
-        Path file = data.resolve("node-id");
-        String remedy = ", so Consul won't start: give all of " + data + " to the user that it runs as (chown -R)";
-        if (user instanceof Privileges.Dropped consul) {
-            consul.refusalToRead(file).ifPresent(why -> diagnostics.warn(why + remedy));
-        } else if (Files.exists(file) && !Files.isReadable(file)) {
-            diagnostics.warn(file + " can't be read" + remedy);
+        List<String> names = new ArrayList<>(DATA);
+        if (agent.isServer()) {
+            names.addAll(SERVER_DATA);
         }
+        for (String name : names) {
+            Optional<String> refusal = refusalToRead(data.resolve(name));
+            if (refusal.isPresent()) {
+                diagnostics.warn(refusal.get() + ", so Consul won't start: give all of " + data
+                        + " to the user that it runs as (chown -R)");
+                return;
+            }
+        }
+    }
+
+    /// Why Consul can't read a file; empty if it can, or if the file doesn't exist.
+    private Optional<String> refusalToRead(Path file) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        if (user instanceof Privileges.Dropped consul) {
+            return consul.refusalToRead(file);
+        }
+        return Files.isReadable(file) ? Optional.empty() : Optional.of(file + " can't be read");
     }
 
     void noteIfAlone() {

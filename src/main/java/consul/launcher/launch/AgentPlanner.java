@@ -8,6 +8,7 @@ import consul.launcher.command.Discovery;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.command.Flag;
 import consul.launcher.command.Host;
+import consul.launcher.command.PersistedTokenCheck;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.SecretSettings.Secret;
@@ -72,7 +73,8 @@ final class AgentPlanner {
         Privileges user = container.user();
         ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
         Path data = location.directory();
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, secrets(agent));
+        List<Secret> secrets = secrets(agent);
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, secrets);
 
         // Which instance this is. Asked even after a problem, so that all problems come at once.
         Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent);
@@ -91,6 +93,8 @@ final class AgentPlanner {
         List<Flag> flags = builder.build(directoryFlags(setup));
         advice.addGeneral(cluster, context.credentials());
         advice.noteIfAlone();
+        new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
+        new PersistedTokenCheck(agent.explicit(), secrets, diagnostics).run(data);
 
         return new LaunchPlan(
                 /* startsAgent= */ true,

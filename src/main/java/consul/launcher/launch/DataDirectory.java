@@ -1,6 +1,7 @@
 package consul.launcher.launch;
 
 import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Docs;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.InstanceId;
 import consul.launcher.config.Log;
@@ -183,7 +184,7 @@ public final class DataDirectory implements AutoCloseable {
                     LaunchException.FAILED,
                     "a quorum recovery was cut off and can't be settled: "
                             + (e instanceof FileSystemException ? e.toString() : e.getMessage())
-                            + ": see docs/recovery.md before Consul is started with " + data);
+                            + ": see " + Docs.page("recovery.md") + " before Consul is started with " + data);
         }
     }
 

@@ -4,6 +4,7 @@ import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
 import consul.launcher.command.ExplicitSettings;
+import consul.launcher.command.PersistedTokenCheck;
 import consul.launcher.config.AgentSettings;
 import consul.launcher.config.ContainerSettings.Mode;
 import consul.launcher.config.Environment;
@@ -58,7 +59,11 @@ final class GivenCommandPlanner {
 
         Settings cluster = settings.with(discovery.implied());
         new FeatureCheck(cluster, diagnostics).run(agent);
-        new AgentAdvice(agent, user, diagnostics).addGeneral(cluster, context.credentials());
+        var advice = new AgentAdvice(agent, user, diagnostics);
+        advice.warnOfUnreadableData(data);
+        advice.addGeneral(cluster, context.credentials());
+        new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
+        new PersistedTokenCheck(agent.explicit(), List.of(), diagnostics).run(data);
         return new LaunchPlan(
                 /* startsAgent= */ true,
                 agent.role(),

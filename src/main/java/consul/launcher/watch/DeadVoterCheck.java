@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.config.Docs;
 import consul.launcher.config.Log;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.AgentStatus;
@@ -60,7 +61,7 @@ final class DeadVoterCheck {
         log.warn("no leader can be elected with only " + alive + " of " + voters.size() + " voters alive; missing: "
                 + String.join(", ", missing) + ": start the missing servers again with their data; if they are gone"
                 + " for good, keep this server's data and recover the quorum: see 'consul-launcher recovery status'"
-                + " and \"No leader: what to do\" in docs/recovery.md");
+                + " and \"No leader: what to do\" in " + Docs.page("recovery.md"));
     }
 
     private static boolean isAlive(RaftServer voter, List<Member> members) {

@@ -43,6 +43,24 @@ final class DemoConsulIT {
     }
 
     @Test
+    void printsNewAddressesAndProcessesAfterTheLossOfAllServers() {
+        Path launcher = Command.LAUNCHER.resolve("consul-launcher");
+        try (Running demo = Command.java(Main.class, launcher, RealConsul.find().binary(), directory)
+                .start()) {
+            String loseAll =
+                    awaitText(demo, "Lose all +(kill -9 \\d+ \\d+ \\d+) ").group(1);
+
+            Command.of("sh", "-c", loseAll).run().exits(0);
+
+            MatchResult again =
+                    awaitText(demo, "(?s)Web UI +http://127.0.0.14:8500/ui.*Lose all +kill -9 (\\d+ \\d+ \\d+) ");
+            Command.of("sh", "-c", "kill -0 " + again.group(1)).run().exits(0);
+            demo.signal("TERM");
+            awaitText(demo, "demo: stopped, nothing is left behind");
+        }
+    }
+
+    @Test
     void checksWhatItShowsAndEndsByItself() {
         Path launcher = Command.LAUNCHER.resolve("consul-launcher");
         try (Running demo = Command.java(Main.class, launcher, RealConsul.find().binary(), directory, "--check")

@@ -52,7 +52,8 @@ final class ImageContainerIT {
         Map<String, String> official = files(OFFICIAL);
         Map<String, String> ours = files(Images.LAUNCHER);
         String home = "/opt/consul-launcher/";
-        for (String file : List.of("bom.json", "LICENSE", "licences.md", "runtime/legal/java.base/LICENSE")) {
+        for (String file :
+                List.of("bom.json", "LICENSE", "licences.md", "docs/recovery.md", "runtime/legal/java.base/LICENSE")) {
             assertTrue(ours.containsKey(home + file), file);
         }
 

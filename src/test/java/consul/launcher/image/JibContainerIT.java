@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class JibContainerIT {
 
     /// What the image is made from.
-    private static final List<String> SOURCES = List.of(
-            "pom.xml", ".mvn", "LICENSE", "Dockerfile.base", "bin", "src/main", "src/tools", "docs/licences.md");
+    private static final List<String> SOURCES =
+            List.of("pom.xml", ".mvn", "LICENSE", "Dockerfile.base", "bin", "src/main", "src/tools", "docs");
 
     /// How the registry's log names its port.
     private static final Pattern LISTENS = Pattern.compile("listening on 127\\.0\\.0\\.1:(\\d+)\\D");

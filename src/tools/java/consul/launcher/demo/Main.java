@@ -196,6 +196,12 @@ public final class Main {
     }
 
     private void explain() {
+        suggestCommands();
+        System.out.println("Ctrl-C stops everything and leaves nothing behind.\n");
+    }
+
+    /// Prints the addresses and commands of the servers that run now.
+    private void suggestCommands() {
         String first = servers.getFirst().spec().address();
         String exec = directory.resolve(first).toString();
         System.out.println();
@@ -213,7 +219,6 @@ public final class Main {
             row("Recover by hand", exec + " consul-launcher recovery plan, then apply HASH");
         }
         System.out.println();
-        System.out.println("Ctrl-C stops everything and leaves nothing behind.\n");
     }
 
     /// With the numbers of the processes that run now; the oldest server, whose UI is open, is spared.
@@ -246,6 +251,8 @@ public final class Main {
             LockSupport.parkNanos(LOOK.toNanos());
             if (servers.stream().anyMatch(Main::hasEnded) && !stopping) {
                 replaceEnded();
+                // After the loss of all servers the next count is 3 again, and must be shown too.
+                voters = 0;
             }
             Optional<String> seen = servers.getFirst().leader();
             if (!seen.equals(leader)) {
@@ -257,7 +264,7 @@ public final class Main {
                 event(now + " of " + servers.size() + " servers are voters");
                 voters = now;
                 if (now == SERVERS) {
-                    suggestLosses();
+                    suggestCommands();
                 }
             }
             showRecovery();

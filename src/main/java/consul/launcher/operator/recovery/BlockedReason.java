@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.config.Docs;
 import consul.launcher.operator.task.Obstacle;
 
 /// Why a recovery is blocked, and the next step for a person. `{}` stands for the instances, servers or rules in
@@ -40,10 +41,11 @@ enum BlockedReason implements Obstacle {
             "this server never saw which instance a voter ran on, so it can't be proven dead",
             "run consul-launcher recovery status on the servers that have survived, which may know; if none does, find"
                     + " the instances behind the raft ids {} yourself; if they are gone for good, write raft/peers.json by"
-                    + " hand (docs/recovery.md)"),
+                    + " hand (" + Docs.page("recovery.md") + ")"),
     NOT_AN_INSTANCE(
             "a voter never told which EC2 instance it runs on, so it can't be proven dead",
-            "bring {} back; if they are gone for good, write raft/peers.json by hand (docs/recovery.md)"),
+            "bring {} back; if they are gone for good, write raft/peers.json by hand (" + Docs.page("recovery.md")
+                    + ")"),
     MAY_COME_BACK(
             "a voter's instance is stopped or on its way down and may come back with its disk",
             "start {}, which brings the quorum back without any loss; or terminate them for good"),
@@ -52,8 +54,8 @@ enum BlockedReason implements Obstacle {
             "mend the network between this server and {}, or Consul on them; or terminate them for good"),
     NOT_FOUND(
             "EC2 does not know a voter's instance, which alone proves nothing",
-            "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand"
-                    + " (docs/recovery.md)"),
+            "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand" + " ("
+                    + Docs.page("recovery.md") + ")"),
     PROOF_INCOMPLETE(
             "an instance was seen terminated, but not yet twice at least 30 s apart",
             "nothing: EC2 is asked again about {}"),
@@ -73,14 +75,15 @@ enum BlockedReason implements Obstacle {
             "if that is acceptable, set CONSUL_QUORUM_RECOVERY_MAX_LOSS to more than {}, or to any"),
     STOP_FAILED(
             "Consul was not stopped, nothing was changed",
-            "mend the cause, or recover by hand (docs/recovery.md); it is tried again. {}"),
+            "mend the cause, or recover by hand (" + Docs.page("recovery.md") + "); it is tried again. {}"),
     APPLY_FAILED(
             "the plan could not be written, Consul runs with the old state",
             "check space and permissions of the data directory: {}"),
     FATAL_PLAN(
             "Consul died of this plan, so it isn't applied again, and Consul runs with the old state",
             "read Consul's log. A panic means a value near 512 KiB in the raft log: for each dead voter start an"
-                    + " empty server with its id as -node-id, by the steps in docs/recovery.md. After another cause,"
+                    + " empty server with its id as -node-id, by the steps in " + Docs.page("recovery.md")
+                    + ". After another cause,"
                     + " such as too little memory, mend it and delete {}"),
     VERIFY_FAILED(
             "the plan was applied, but the cluster is not as planned",

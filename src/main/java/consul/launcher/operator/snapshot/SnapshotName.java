@@ -36,7 +36,7 @@ public record SnapshotName(Instant time, String datacenter, long index, String v
     }
 
     /// Reads a name; empty for anything that the launcher didn't name.
-    static Optional<SnapshotName> parse(String text) {
+    public static Optional<SnapshotName> parse(String text) {
         Matcher parts = NAME.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
