@@ -18,12 +18,12 @@ final class Addresses {
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):([0-9]*)");
 
     /// What a template leaves out.
-    private static final Pattern EXCLUDED = Pattern.compile("\\bexclude\\s+([\"`]).*?\\1\\s+([\"`]).*?\\2");
+    private static final Pattern EXCLUDED = Pattern.compile("(?<!\\w)exclude(?:\\s+(?:\"[^\"]*\"|`[^`]*`)){2}");
 
     /// What a template must name to resolve to loopback or to every interface.
     /// <https://pkg.go.dev/github.com/hashicorp/go-sockaddr/template>
     private static final Pattern LOOPBACK_OR_ALL =
-            Pattern.compile("[\"`](lo|127[0-9./]+|::1(/128)?|::|0\\.0\\.0\\.0)[\"`]|\\bloopback\\b");
+            Pattern.compile("[\"`](lo|127[0-9./]+|::1(/128)?|::|0\\.0\\.0\\.0)[\"`]|(?<!\\w)loopback\\b");
 
     /// What Go's `strings.Fields` splits at.
     private static final Pattern WHITE_SPACE = Pattern.compile("[\\s\\x85\\p{Z}]+");

@@ -21,6 +21,12 @@ import java.util.function.BiConsumer;
 /// @param retryJoin every entry of the list `retry_join`
 public record ConfigurationText(Map<String, String> values, List<String> retryJoin) {
 
+    /// Above the longest path that the launcher reads: `node_meta.` and a key of 128 characters.
+    private static final int LONGEST_PATH = 150;
+
+    /// More could fill the launcher's heap. Consul has some hundred keys, and the elements of a list share theirs.
+    private static final int MOST_VALUES = 20_000;
+
     enum Format {
         JSON,
         HCL
@@ -61,6 +67,9 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
         List<String> retryJoin = new ArrayList<>();
         Map<String, String> values = new HashMap<>();
         BiConsumer<String, String> collector = (path, value) -> {
+            if (values.size() + retryJoin.size() > MOST_VALUES) {
+                return;
+            }
             values.put(path, value);
             if (path.equals("retry_join")) {
                 retryJoin.add(value);
@@ -70,6 +79,9 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
             HclReader.read(text, collector);
         } else {
             readJson(text, collector);
+        }
+        if (values.size() + retryJoin.size() > MOST_VALUES) {
+            throw new ParseException("it has more than " + MOST_VALUES + " different keys and addresses to join", 0);
         }
         return new ConfigurationText(values, retryJoin);
     }
@@ -98,7 +110,9 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
     /// @param parent the object's path, empty for the whole text
     static String path(String parent, String key) {
         String name = parent.equals("node_meta") ? key : key.toLowerCase(Locale.ROOT);
-        return parent.isEmpty() ? name : parent + "." + name;
+        String path = parent.isEmpty() ? name : parent + "." + name;
+        // Cut, since each member of an object gets a copy of the object's path.
+        return path.substring(0, Math.min(path.length(), LONGEST_PATH));
     }
 
     /// Reads a whole number as JSON and HCL write one: also `3.0`, `3e0`, `0x3` and, as Go has it, `03`.

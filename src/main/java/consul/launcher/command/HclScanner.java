@@ -12,10 +12,10 @@ final class HclScanner {
             Pattern.compile("(?s)(?:[ \\t\\r\\n]|(?:#|//)[^\\n]*+|/\\*.*?\\*/)*+");
     private static final Pattern WORD = Pattern.compile("[-.\\p{L}\\p{Nd}_](?:(?<=[0-9][eE])\\+|[-.\\p{L}\\p{Nd}_])*+");
     private static final Pattern NUMBER =
-            Pattern.compile("-?(?:0[xX]\\p{XDigit}+|(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?)");
+            Pattern.compile("-?(?:0[xX]\\p{XDigit}+|(?:[0-9]++\\.?[0-9]*|\\.[0-9]+)(?:[eE][-+]?[0-9]+)?)");
     private static final Pattern JSON_NUMBER = Pattern.compile("(?!-?0[0-9xX])" + NUMBER);
     private static final Pattern HEREDOC =
-            Pattern.compile("(?smd)<<-?+([^\\n]*[^\\s])[^\\S\\n]*\\n(.*?)^[^\\S\\n]*\\1[^\\S\\n]*(?=\\n)");
+            Pattern.compile("(?smd)<<-?+[ \\t]*+([^\\n]*[^\\s])[^\\S\\n]*\\n(.*?)^[^\\S\\n]*+\\1[^\\S\\n]*(?=\\n)");
 
     // Kinds of tokens; a symbol's is its own character.
     static final char NAME = 'a';

@@ -11,7 +11,7 @@ final class HclSecrets {
     private static final String FILE = "\\w+_(?:file|path) *= *\"[\\w./-]*\"";
 
     /// Switches, names of files, and the key of an EC2 tag: no secrets, whatever words are in them.
-    private static final Pattern HARMLESS = Pattern.compile("\\b(?:" + SWITCH + "|" + FILE + "|tag_key=)");
+    private static final Pattern HARMLESS = Pattern.compile("(?<!\\w)(?:" + SWITCH + "|" + FILE + "|tag_key=)");
 
     /// Parts of the names of secrets, keys whose values are free text such as commands and headers, and escapes that
     /// could spell either.

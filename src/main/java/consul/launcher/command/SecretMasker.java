@@ -27,12 +27,18 @@ public final class SecretMasker {
 
     private static final String KEY = "[^\\s=:\"',;{]";
 
+    /// A character of a flag's name. No quote, since another flag may begin behind each.
+    private static final String NAME = "[^\\s=\"']";
+
+    private static final String SECRET_FLAG =
+            "--?[\"']?(?=encrypt(?!" + NAME + ")|" + NAME + "*" + SECRET + ")" + NAME + "*+";
+
     /// Secrets inside a longer word. Group 1 is the text before the secret.
     private static final List<Pattern> INSIDE = List.of(
             // -hcl with its text, which without quotes runs to the end of the word.
             pattern("(?<![^\\s\"'=])(--?" + HCL + "[\\s=])(?:" + QUOTED + "|.*)"),
             // A flag such as -encrypt or -token, with its value.
-            pattern("(?<![^\\s\"'=])(?=--?(?:encrypt[\\s=]|[^\\s=]*" + SECRET + "))(-[^\\s=]*+[\\s=])" + VALUE),
+            pattern("(?<![^\\s\"'=])(" + SECRET_FLAG + "[\"']*+[\\s=])" + VALUE),
             // name=value or name: value, quoted or not, where the name suggests a secret.
             pattern("(?<!" + KEY + ")(?!tag_key(?!" + KEY + "))(?=" + KEY + "*(?:key|encrypt(?!" + KEY + ")|" + SECRET
                     + "))(" + KEY + "++[\"' ]*+[=:])" + VALUE));

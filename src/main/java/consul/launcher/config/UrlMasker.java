@@ -9,7 +9,9 @@ public final class UrlMasker {
 
     private static final String HIDDEN = "***";
     private static final String SCHEME_END = "://";
-    private static final Pattern URL = Pattern.compile("[\\p{L}\\p{Nd}]*://\\S*");
+
+    /// A URL without its scheme, which needs no mask. Searching for the scheme too would take quadratic time.
+    private static final Pattern URL = Pattern.compile("://\\S*");
 
     private UrlMasker() {}
 
@@ -23,7 +25,7 @@ public final class UrlMasker {
             // Either the password has a question mark or the query has an @, so any part may be secret.
             return prefix + HIDDEN;
         }
-        String withoutUser = rest.replaceFirst("(?s).*@", HIDDEN + "@");
+        String withoutUser = rest.replaceFirst("(?s)^.*@", HIDDEN + "@");
         return prefix + withoutUser.replaceFirst("(?s)([?#]).*", "$1" + HIDDEN);
     }
 

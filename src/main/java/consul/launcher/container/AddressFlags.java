@@ -23,6 +23,9 @@ public record AddressFlags(
         List<Problem> interfaceProblems,
         List<Problem> syntaxProblems) {
 
+    /// Looking for an interface may start a process.
+    private static final int MOST_INTERFACES = 100;
+
     /// `CONSUL_BIND` beats `CONSUL_BIND_INTERFACE`, and `CONSUL_CLIENT` beats `CONSUL_CLIENT_INTERFACE`.
     public static AddressFlags of(ContainerSettings settings, NetworkInterfaces interfaces) {
         var addresses = new AddressFlags(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -74,6 +77,10 @@ public record AddressFlags(
         List<String> names = Stream.of(value.split("[\\s\\h,]+"))
                 .filter(name -> !name.isEmpty())
                 .toList();
+        if (names.size() > MOST_INTERFACES) {
+            syntaxProblems.add(new Problem(variable + " has more than " + MOST_INTERFACES + " names", "give fewer"));
+            return;
+        }
         for (String name : names) {
             Optional<String> address = interfaces.address(name);
             if (address.isPresent()) {

@@ -52,7 +52,7 @@ public record ContainerCommand(Kind kind, List<String> added, List<String> given
 
     /// Whether it is a command of the launcher's own, such as `consul-launcher doctor`.
     public boolean isLauncher() {
-        return kind == Kind.OTHER && given.getFirst().replaceFirst(".*/", "").equals("consul-launcher");
+        return kind == Kind.OTHER && given.getFirst().replaceFirst("^.*/", "").equals("consul-launcher");
     }
 
     /// Finds the first rule that matches.

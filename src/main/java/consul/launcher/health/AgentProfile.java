@@ -43,7 +43,7 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
         return switch (duty) {
             case SNAPSHOT -> failSafe.allowsSnapshots();
             case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
-            case FIND_SERVERS, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();
+            case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();
         };
     }
 

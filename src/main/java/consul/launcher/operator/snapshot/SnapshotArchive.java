@@ -37,6 +37,9 @@ public record SnapshotArchive(
     private static final int BLOCK = 512;
     private static final int LARGEST_TEXT = 1 << 20;
 
+    /// Consul writes three, and a tar program may add a header to each.
+    private static final int MOST_FILES = 16;
+
     private static final String META = "meta.json";
     private static final String STATE = "state.bin";
     private static final String SUMS = "SHA256SUMS";
@@ -69,7 +72,7 @@ public record SnapshotArchive(
     /// What was read from the tar file.
     ///
     /// @param checksums of each file, by its name
-    /// @param texts of each file but the state
+    /// @param texts of `meta.json` and `SHA256SUMS`
     private record Contents(Map<String, String> checksums, Map<String, String> texts, Map<String, Long> entries) {
         String text(String name) {
             return texts.getOrDefault(name, "");
@@ -82,15 +85,18 @@ public record SnapshotArchive(
         Map<String, Long> entries = Map.of();
         ByteString header = tar.readByteString(BLOCK);
         // An empty block ends a tar file.
-        while (header.getByte(0) != 0) {
+        for (int files = 1; header.getByte(0) != 0; files++) {
+            if (files > MOST_FILES) {
+                throw new IOException("it has more than " + MOST_FILES + " files");
+            }
             // A header has the name in its first 100 bytes, and the size as 12 octal digits at offset 124.
             String name = field(header, 0, 100);
-            long size = Long.parseLong(field(header, 124, 12), 8);
+            long size = octal(field(header, 124, 12));
             HashingSource hashed = HashingSource.sha256(new Section(tar, size));
             BufferedSource content = Okio.buffer(hashed);
             if (name.equals(STATE)) {
                 entries = StateReader.count(content.inputStream());
-            } else {
+            } else if (name.equals(META) || name.equals(SUMS)) {
                 texts.put(name, new String(content.inputStream().readNBytes(LARGEST_TEXT), StandardCharsets.UTF_8));
             }
             content.readAll(Okio.blackhole());
@@ -108,7 +114,9 @@ public record SnapshotArchive(
 
     /// `SHA256SUMS` must list the checksums of the two other files, and nothing else.
     private static void verify(Path file, Contents contents) throws SnapshotException {
-        Set<String> listed = new HashSet<>(contents.text(SUMS).lines().toList());
+        // A third line is one too many already, and all lines might fill the heap.
+        Set<String> listed =
+                new HashSet<>(contents.text(SUMS).lines().distinct().limit(3).toList());
         Set<String> expected = new HashSet<>();
         for (String name : List.of(META, STATE)) {
             expected.add(contents.checksums().getOrDefault(name, "missing") + "  " + name);
@@ -116,6 +124,13 @@ public record SnapshotArchive(
         if (!listed.equals(expected)) {
             throw damaged(file, "its files don't match the checksums in " + SUMS);
         }
+    }
+
+    private static long octal(String field) throws IOException {
+        if (!field.matches("[0-7]+")) {
+            throw new IOException("it is no valid tar file");
+        }
+        return Long.parseLong(field, 8);
     }
 
     private static String field(ByteString header, int from, int length) {

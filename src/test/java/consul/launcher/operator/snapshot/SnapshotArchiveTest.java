@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.SnapshotFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +70,32 @@ final class SnapshotArchiveTest {
         assertTrue(failure().isDamaged());
         assertEquals(
                 file() + " is not a complete Consul snapshot (its files don't match the checksums in SHA256SUMS)",
+                failure().getMessage());
+    }
+
+    /// Their texts would fill the heap.
+    @Test
+    void refusesAnArchiveOfManyFilesWithoutReadingThemAll() throws IOException {
+        Map<String, byte[]> files = new HashMap<>();
+        for (int i = 0; i < 100; i++) {
+            files.put("file" + i, new byte[1]);
+        }
+        SnapshotFile.write(file(), files);
+
+        assertEquals(
+                file() + " is not a complete Consul snapshot (it has more than 16 files)",
+                failure().getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "password", ""})
+    void refusesAHeaderWithoutASizeAndQuotesNothing(String size) throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file()))) {
+            out.write(Arrays.copyOf(("a".repeat(124) + size).getBytes(StandardCharsets.UTF_8), 2048));
+        }
+
+        assertEquals(
+                file() + " is not a complete Consul snapshot (it is no valid tar file)",
                 failure().getMessage());
     }
 
