@@ -120,8 +120,10 @@ final class GuideTlsConsulIT {
 
     /// The configuration for each row of the page's table, whose head names the keys.
     private List<String> deployments() {
-        List<String> table =
-                section.lines().filter(line -> line.startsWith("| ")).toList();
+        List<String> table = section.lines()
+                .dropWhile(line -> !line.startsWith("| deployment "))
+                .filter(line -> line.startsWith("| "))
+                .toList();
         return table.stream()
                 .skip(1)
                 .map(row -> deployment(table.getFirst(), row))
