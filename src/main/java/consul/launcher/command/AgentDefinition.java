@@ -99,19 +99,24 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
         return explicit.isComplete() && !explicit.has(option);
     }
 
-    /// Whether a variable's secret reaches Consul. If the user's configuration sets it too, a note says where.
+    /// Whether a variable's value reaches Consul. If the user's configuration sets it too, a note says where.
     ///
-    /// @param key the secret's path in Consul's configuration
-    public boolean passesSecret(String key, String variable, Diagnostics diagnostics) {
+    /// @param key the value's path in Consul's configuration
+    public boolean takesFromVariable(String key, String variable, Diagnostics diagnostics) {
         if (!isClusterMember()) {
             return false;
         }
-        Optional<Setting> given = explicit.findSecret(key);
+        Optional<Setting> given = explicit.findUnderAnyName(key);
         if (given.isPresent()) {
             diagnostics.note(variable + " not used: " + given.get().by());
             return false;
         }
         return true;
+    }
+
+    /// Whether the user's configuration sets a key, under any of its names.
+    public boolean sets(String key) {
+        return explicit.findUnderAnyName(key).isPresent();
     }
 
     /// Why Consul 1.15.3 or newer will refuse to start this server with its data; empty if it won't.

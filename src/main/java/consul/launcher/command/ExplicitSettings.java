@@ -1,10 +1,13 @@
 package consul.launcher.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.AgentSettings;
 import consul.launcher.config.Booleans;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What the user sets for an agent explicitly, by the rank that Consul gives it: `-hcl` arguments, other arguments,
@@ -179,15 +182,18 @@ public final class ExplicitSettings {
         return joinVariables.contains(variable) ? find(ConsulOption.RETRY_JOIN) : Optional.empty();
     }
 
-    /// @param key the path of a secret in the configuration
-    Optional<Setting> findSecret(String key) {
-        return switch (key) {
-            // The second is deprecated since Consul 1.4, and still read.
-            case "acl.tokens.agent" -> find(key, "acl_agent_token");
-            case "acl.tokens.default" -> find(key, "acl_token");
-            case "acl.tokens.replication" -> find(key, "acl_replication_token");
-            default -> find("-" + key, key);
-        };
+    /// What the user sets in the place of a key that the launcher generates, under any of its names.
+    Optional<Setting> findUnderAnyName(String key) {
+        return find(KeyNames.of(key));
+    }
+
+    /// These settings together with generated ones, which no user's setting contradicts.
+    public ExplicitSettings withGenerated(Map<String, JsonNode> generated) {
+        Map<String, Setting> settings = new HashMap<>();
+        generated.forEach((key, value) -> settings.put(key, new Setting(value.asText(), key + " from variables")));
+        List<SettingsLayer> all = new ArrayList<>(layers);
+        all.addFirst(new SettingsLayer(settings, List.of(), List.of(), List.of(), List.of()));
+        return new ExplicitSettings(arguments, addressFlags, all);
     }
 
     /// The configuration files that Consul will read, without those that the launcher writes for this start.
@@ -196,7 +202,7 @@ public final class ExplicitSettings {
     }
 
     /// Whether all of it could be read. A part that could not be read may set any option.
-    boolean isComplete() {
+    public boolean isComplete() {
         return unreadable().isEmpty();
     }
 

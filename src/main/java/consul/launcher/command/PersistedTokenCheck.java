@@ -54,6 +54,6 @@ public record PersistedTokenCheck(ExplicitSettings explicit, List<Secret> secret
                 return Optional.of(new Setting(secret.value(), secret.variable()));
             }
         }
-        return explicit.findSecret(key);
+        return explicit.findUnderAnyName(key);
     }
 }

@@ -2,6 +2,7 @@ package consul.launcher.config;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,8 +15,14 @@ import java.util.stream.Stream;
 /// @param requiresTls plain HTTP is never used, whatever the address says
 /// @param token the variable's token; after [#withTokenOfFile], the file's
 /// @param tokenFile empty if the variable has a token, which beats the file
+/// @param security has further tokens, where variables turn ACLs on
 public record ConsulApiSettings(
-        Optional<Address> address, boolean requiresTls, Tls tls, Optional<String> token, Optional<Path> tokenFile) {
+        Optional<Address> address,
+        boolean requiresTls,
+        Tls tls,
+        Optional<String> token,
+        Optional<Path> tokenFile,
+        SecuritySettings security) {
 
     /// Where the agent's API is, for every Consul tool.
     public static final String ADDRESS = Variables.CONSUL_HTTP_ADDR.name();
@@ -61,9 +68,9 @@ public record ConsulApiSettings(
 
     /// Reads the variables, but not the files that they name: a token is often created by the agent that is to start.
     public static ConsulApiSettings from(Environment environment) {
+        SecuritySettings security = new SecuritySettings(environment);
         // A token is never sent in plain text because CONSUL_HTTP_SSL is mistyped.
-        boolean hasToken =
-                environment.has(Variables.CONSUL_HTTP_TOKEN) || environment.has(Variables.CONSUL_HTTP_TOKEN.fileForm());
+        boolean hasToken = environment.hasEitherForm(Variables.CONSUL_HTTP_TOKEN) || security.managesAcls();
         boolean requiresTls = environment.valueOrSafe(Variables.CONSUL_HTTP_SSL, hasToken);
         Optional<Address> address =
                 environment.value(Variables.CONSUL_HTTP_ADDR).flatMap(text -> parse(text, requiresTls));
@@ -79,7 +86,7 @@ public record ConsulApiSettings(
             tokenFile = environment.value(Variables.CONSUL_HTTP_TOKEN.fileForm());
         }
         return new ConsulApiSettings(
-                address, requiresTls, tls, environment.value(Variables.CONSUL_HTTP_TOKEN), tokenFile);
+                address, requiresTls, tls, environment.value(Variables.CONSUL_HTTP_TOKEN), tokenFile, security);
     }
 
     /// The token: that of the variable, or what its file holds now.
@@ -94,7 +101,7 @@ public record ConsulApiSettings(
     public ConsulApiSettings withTokenOfFile(Consumer<Problem> problems) {
         Reading<String> reading = readToken();
         reading.problems().forEach(problems);
-        return new ConsulApiSettings(address, requiresTls, tls, reading.value(), tokenFile);
+        return new ConsulApiSettings(address, requiresTls, tls, reading.value(), tokenFile, security);
     }
 
     /// What is wrong with the token in its file. A missing or empty file is no problem: the token may come later.
@@ -113,9 +120,11 @@ public record ConsulApiSettings(
 
     /// The files and directories that the settings name.
     public List<Path> files() {
-        return Stream.of(tokenFile, tls.authority(), tls.authorities(), tls.certificate(), tls.key())
+        List<Path> files = new ArrayList<>(security.tokenFiles());
+        Stream.of(tokenFile, tls.authority(), tls.authorities(), tls.certificate(), tls.key())
                 .flatMap(Optional::stream)
-                .toList();
+                .forEach(files::add);
+        return files;
     }
 
     /// Reads an address as Consul's own tools do.

@@ -1,6 +1,7 @@
 package consul.launcher.config;
 
 import consul.launcher.config.ValueType.Syntax;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,31 @@ public record Environment(Map<String, String> variables) {
         }
         String text = Cleaning.of(raw, variable.type().syntax());
         return variable.type().read(variable, text);
+    }
+
+    /// Reads the variable, or the file that its `_FILE` form names.
+    public <T> Reading<T> readEitherForm(Variable<T> variable) {
+        Reading<Path> file = read(variable.fileForm());
+        if (!file.problems().isEmpty()) {
+            return new Reading<>(Optional.empty(), file.problems());
+        }
+        if (file.value().isEmpty()) {
+            return read(variable);
+        }
+        if (has(variable)) {
+            return Reading.refused(
+                    variable.problem("and " + variable.fileForm() + " are both set", "unset one of them"));
+        }
+        return SecretFiles.read(variable, file.value().get());
+    }
+
+    public boolean hasEitherForm(Variable<?> variable) {
+        return has(variable) || has(variable.fileForm());
+    }
+
+    /// For messages: the `_FILE` form if only that is set, else the variable.
+    public Variable<?> formOf(Variable<?> variable) {
+        return !has(variable) && has(variable.fileForm()) ? variable.fileForm() : variable;
     }
 
     /// The value; empty if the variable is unset or wrong. [Settings#problems] says what is wrong.

@@ -1,9 +1,7 @@
 package consul.launcher.config;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /// Secrets of the agent's configuration that come by variables, or by files that variables name, as ECS and Docker
@@ -25,13 +23,7 @@ public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
     public static final String FILE = "launcher-secrets.json";
 
     /// A variable, and the key that it sets in Consul's configuration.
-    private record Mapping(Variable<String> variable, String key) {
-
-        /// The names of the variable and its `_FILE` form, as far as they are set.
-        List<String> namesIn(Environment environment) {
-            return environment.present(variable.name(), variable.fileForm().name());
-        }
-    }
+    private record Mapping(Variable<String> variable, String key) {}
 
     private static final List<Mapping> MAPPINGS = List.of(
             new Mapping(Variables.CONSUL_ENCRYPT, "encrypt"),
@@ -46,11 +38,10 @@ public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
 
     /// The variables that are set and not empty.
     public static List<String> names(Environment environment) {
-        List<String> names = new ArrayList<>();
-        for (Mapping mapping : MAPPINGS) {
-            names.addAll(mapping.namesIn(environment));
-        }
-        return names;
+        return Variables.of(Settings.Part.SECRETS).stream()
+                .filter(environment::has)
+                .map(Variable::name)
+                .toList();
     }
 
     /// Reads the variables and their files.
@@ -60,32 +51,17 @@ public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
         List<Secret> secrets = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         for (Mapping mapping : MAPPINGS) {
-            List<String> names = mapping.namesIn(environment);
-            if (names.isEmpty() || !isPassed.test(mapping.key(), names.getFirst())) {
+            Variable<String> variable = mapping.variable();
+            String name = environment.formOf(variable).name();
+            if (!environment.hasEitherForm(variable) || !isPassed.test(mapping.key(), name)) {
                 continue;
             }
-            Reading<String> reading = readVariableOrFile(environment, mapping.variable());
+            Reading<String> reading = new SecuritySettings(environment).read(variable);
             problems.addAll(reading.problems());
             if (reading.value().isPresent()) {
-                secrets.add(new Secret(mapping.key(), reading.value().get(), names.getFirst()));
+                secrets.add(new Secret(mapping.key(), reading.value().get(), name));
             }
         }
         return new SecretSettings(secrets, problems);
-    }
-
-    private static Reading<String> readVariableOrFile(Environment environment, Variable<String> variable) {
-        if (environment.isWrong(variable.fileForm())) {
-            return new Reading<>(
-                    Optional.empty(), environment.read(variable.fileForm()).problems());
-        }
-        Optional<Path> file = environment.value(variable.fileForm());
-        if (file.isEmpty()) {
-            return environment.read(variable);
-        }
-        if (environment.has(variable)) {
-            return Reading.refused(
-                    variable.problem("and " + variable.fileForm() + " are both set", "unset one of them"));
-        }
-        return SecretFiles.read(variable, file.get());
     }
 }

@@ -48,6 +48,10 @@ public record Settings(
                 HookSettings.from(environment));
     }
 
+    public SecuritySettings security() {
+        return consulApi.security();
+    }
+
     /// The settings as if these variables were set too.
     public Settings with(Map<String, String> variables) {
         if (variables.isEmpty()) {

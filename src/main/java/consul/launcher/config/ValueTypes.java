@@ -58,11 +58,20 @@ final class ValueTypes {
             new ValueType<>(Syntax.WORDS, "hosts, separated by commas", "a.example,b.example", ValueTypes::hosts);
 
     static final ValueType<String> ACL_TOKEN =
-            new ValueType<>(Syntax.SINGLE, "a token", "some-token", SecretParser::aclToken);
+            new ValueType<>(Syntax.SINGLE, "a token", "4d2f7a10-95c3-4b6e-8a01-c7e95b3d2f68", SecretParser::aclToken);
     static final ValueType<String> GOSSIP_KEY =
             new ValueType<>(Syntax.SINGLE, "a key in Base64", "AAAAAAAAAAAAAAAAAAAAAA==", SecretParser::gossipKey);
 
+    static final ValueType<String> CERTIFICATES =
+            new ValueType<>(Syntax.DOCUMENT, "PEM text", pemExample("CERTIFICATE"), PemParser::certificates);
+    static final ValueType<String> PRIVATE_KEY =
+            new ValueType<>(Syntax.DOCUMENT, "PEM text", pemExample("PRIVATE KEY"), PemParser::privateKey);
+
     private ValueTypes() {}
+
+    private static String pemExample(String label) {
+        return "-----BEGIN " + label + "-----\nAAAA\n-----END " + label + "-----";
+    }
 
     /// The name of one of the enum's constants, in upper or lower case.
     static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {

@@ -47,7 +47,7 @@ record ValueWarnings(Environment environment) {
     List<String> ofFiles() {
         List<String> warnings = new ArrayList<>();
         for (Variable<?> variable : Variables.all()) {
-            if (variable.hasFileForm()) {
+            if (variable.hasFileForm() && variable.type().syntax() == Syntax.SINGLE) {
                 ofFile(variable).ifPresent(warnings::add);
             }
         }

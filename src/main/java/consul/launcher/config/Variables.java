@@ -197,6 +197,19 @@ public final class Variables {
             .remedy("make one by: consul keygen")
             .addTo(ALL);
 
+    public static final Variable<SecuritySettings.AclDefault> CONSUL_ACL_POLICY = declare(
+                    "CONSUL_ACL_POLICY", ValueTypes.oneOf(SecuritySettings.AclDefault.class), Part.SECRETS)
+            .withFileForm()
+            .meaning("turns [ACLs](acl.md) on, with this `default_policy`; `deny` where there is a management token")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_ACL_MANAGEMENT_TOKEN = declare(
+                    "CONSUL_ACL_MANAGEMENT_TOKEN", ValueTypes.ACL_TOKEN, Part.SECRETS)
+            .secret()
+            .withFileForm()
+            .meaning("servers only: `acl.tokens.initial_management`. The leader creates the next two tokens with it")
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_ACL_AGENT_TOKEN = declare(
                     "CONSUL_ACL_AGENT_TOKEN", ValueTypes.ACL_TOKEN, Part.SECRETS)
             .secret()
@@ -216,6 +229,33 @@ public final class Variables {
             .secret()
             .withFileForm()
             .meaning("`acl.tokens.replication`")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_TLS_CA = declare("CONSUL_TLS_CA", ValueTypes.CERTIFICATES, Part.SECRETS)
+            .secret()
+            .withFileForm()
+            .meaning("turns [TLS](acl.md#tls) on: the authorities that sign the servers' certificate")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_TLS_CERT = declare(
+                    "CONSUL_TLS_CERT", ValueTypes.CERTIFICATES, Part.SECRETS)
+            .secret()
+            .withFileForm()
+            .meaning("servers only: the certificate for `server.DATACENTER.consul`, then any intermediate ones")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_TLS_KEY = declare(
+                    "CONSUL_TLS_KEY", ValueTypes.PRIVATE_KEY, Part.SECRETS)
+            .secret()
+            .withFileForm()
+            .meaning("servers only: that certificate's key")
+            .addTo(ALL);
+
+    public static final Variable<SecuritySettings.TlsVerify> CONSUL_TLS_VERIFY = declare(
+                    "CONSUL_TLS_VERIFY", ValueTypes.oneOf(SecuritySettings.TlsVerify.class), Part.SECRETS)
+            .withFileForm()
+            .byDefault("all")
+            .meaning("servers only: which connections must use TLS, for [a running cluster](acl.md#a-running-cluster)")
             .addTo(ALL);
 
     // ---- The metadata services

@@ -18,7 +18,7 @@ final class AgentEndpoint {
 
     private final Http http;
     private final String baseUrl;
-    private final Optional<String> token;
+    private final ApiTokens tokens;
 
     /// Null without TLS.
     private final @Nullable ClientCertificate certificate;
@@ -32,7 +32,7 @@ final class AgentEndpoint {
         this.certificate = certificate;
         this.http = http;
         this.baseUrl = baseUrl;
-        this.token = settings.token();
+        this.tokens = ApiTokens.of(settings);
     }
 
     static AgentEndpoint of(Address address, ConsulApiSettings settings) throws TlsException {
@@ -79,15 +79,19 @@ final class AgentEndpoint {
         return certificate == null ? Optional.empty() : certificate.takeFault();
     }
 
+    ApiTokens tokens() {
+        return tokens;
+    }
+
     Http http() {
         return http;
     }
 
     /// @throws IOException if HTTP can't carry the address or the token
-    Request toHttp(ApiRequest request) throws IOException {
+    Request toHttp(ApiRequest request, String token) throws IOException {
         Map<String, String> headers = Map.of();
-        if (request.needsToken() && token.isPresent()) {
-            headers = Map.of("X-Consul-Token", token.get());
+        if (!token.equals(ApiTokens.NONE)) {
+            headers = Map.of("X-Consul-Token", token);
         }
         try {
             return Http.request(request.method(), baseUrl + request.path(), headers, request.body());

@@ -4,6 +4,7 @@ import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
 import consul.launcher.config.Problem;
 import consul.launcher.config.ResourceLimits;
+import consul.launcher.config.SecuritySettings;
 import consul.launcher.consul.ApiAnswer.Denied;
 import consul.launcher.consul.ApiAnswer.Ok;
 import consul.launcher.consul.ApiAnswer.Refused;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import okhttp3.Headers;
+import okhttp3.Request;
 import okhttp3.Response;
 
 /// Sends requests to one agent, and turns each response or failure into an [ApiAnswer]. Safe for several threads.
@@ -35,10 +37,16 @@ final class AgentTransport {
         T parse(S source) throws IOException, JsonException;
     }
 
+    /// One exchange with the agent.
+    private interface Attempt<T> {
+        ApiAnswer<T> send(Http http, Request request) throws IOException;
+    }
+
     private final ApiLocation location;
     private final ConsulApiSettings settings;
     private final Duration timeout;
     private final EndpointCache endpoints;
+    private final boolean isOtherHost;
 
     /// For callers that have checked the token's file themselves.
     AgentTransport(Address address, ConsulApiSettings settings, Duration timeout) {
@@ -48,10 +56,24 @@ final class AgentTransport {
     /// @param timeout for the connection, and again for the response, unless a request has its own
     /// @param problems gets what is wrong with the token's file, once per change
     AgentTransport(ApiLocation location, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
+        this(location, settings, timeout, problems, /* isOtherHost= */ false);
+    }
+
+    private AgentTransport(
+            ApiLocation location,
+            ConsulApiSettings settings,
+            Duration timeout,
+            Consumer<Problem> problems,
+            boolean isOtherHost) {
+        this.isOtherHost = isOtherHost;
         this.location = location;
         this.settings = settings;
         this.timeout = timeout;
         this.endpoints = new EndpointCache(location, settings, problems);
+    }
+
+    SecuritySettings security() {
+        return settings.security();
     }
 
     Address address() {
@@ -64,7 +86,7 @@ final class AgentTransport {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
-        return new AgentTransport(other, settings, limit);
+        return new AgentTransport(ApiLocation.fixed(other), settings, limit, _ -> {}, /* isOtherHost= */ true);
     }
 
     void checkCertificates() throws TlsException {
@@ -99,34 +121,37 @@ final class AgentTransport {
 
     /// Copies the response into a file. The timeout says how long the transfer may stall.
     ApiAnswer<Path> download(ApiRequest request, Path file, LongConsumer progress) {
-        try {
-            AgentEndpoint endpoint = endpoints.current();
-            HttpResponse response =
-                    endpoint.http().download(endpoint.toHttp(request), file, timeoutOf(request), progress);
+        return withEachToken(request, (http, call) -> {
+            HttpResponse response = http.download(call, file, timeoutOf(request), progress);
             return transferred(request, response, file);
-        } catch (IOException e) {
-            return unreachable(e);
-        }
+        });
     }
 
     /// Sends a file as the request's body. The timeout says how long the transfer may stall.
     ApiAnswer<Path> upload(ApiRequest request, Path file, LongConsumer progress) {
-        try {
-            AgentEndpoint endpoint = endpoints.current();
-            HttpResponse response =
-                    endpoint.http().upload(endpoint.toHttp(request), file, timeoutOf(request), progress);
+        return withEachToken(request, (http, call) -> {
+            HttpResponse response = http.upload(call, file, timeoutOf(request), progress);
             return transferred(request, response, file);
-        } catch (IOException e) {
-            return unreachable(e);
-        }
+        });
     }
 
     private <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
+        return withEachToken(
+                request,
+                (http, call) -> http.stream(call, timeoutOf(request), response -> answer(request, response, parser)));
+    }
+
+    /// Goes on to the next token only after a denial, which has changed nothing.
+    private <T> ApiAnswer<T> withEachToken(ApiRequest request, Attempt<T> attempt) {
         try {
             AgentEndpoint endpoint = endpoints.current();
-            Http http = endpoint.http();
-            return http.stream(
-                    endpoint.toHttp(request), timeoutOf(request), response -> answer(request, response, parser));
+            for (String token : endpoint.tokens().forRequest(request, isOtherHost)) {
+                ApiAnswer<T> answer = attempt.send(endpoint.http(), endpoint.toHttp(request, token));
+                if (!(answer instanceof Denied)) {
+                    return answer;
+                }
+            }
+            return new Denied<>(request.rule());
         } catch (IOException e) {
             return unreachable(e);
         }
@@ -170,6 +195,9 @@ final class AgentTransport {
         String cause = String.valueOf(error.getMessage());
         if (error instanceof HttpException failure && !failure.isSent()) {
             cause = endpoints.takeCertificateFault().orElse(cause);
+            if (!isOtherHost && security().usesAutoEncrypt()) {
+                cause += " (a client with CONSUL_TLS_CA opens its API only when a server has signed its certificate)";
+            }
         }
         String why = ResourceLimits.describe(error).orElse("no answer from " + address() + ": " + cause);
         location.expire();

@@ -11,8 +11,15 @@ import java.util.Optional;
 /// @param rule the ACL rule that it needs, which a denial names; a request that needs none is sent without the token
 /// @param timeout empty for that of the client
 /// @param acceptedStatus a status that comes with a regular answer, as 200 does
+/// @param token empty for the launcher's own tokens
 record ApiRequest(
-        String method, String path, String rule, String body, Optional<Duration> timeout, int acceptedStatus) {
+        String method,
+        String path,
+        String rule,
+        String body,
+        Optional<Duration> timeout,
+        int acceptedStatus,
+        Optional<String> token) {
 
     private static final String NO_RULE = "none";
 
@@ -33,7 +40,7 @@ record ApiRequest(
     }
 
     private static ApiRequest of(String method, String path) {
-        return new ApiRequest(method, path, NO_RULE, "", Optional.empty(), 200);
+        return new ApiRequest(method, path, NO_RULE, "", Optional.empty(), 200, Optional.empty());
     }
 
     /// Encodes a path segment or a query value. A space becomes `%20`, since `+` is a space only in a query.
@@ -46,19 +53,23 @@ record ApiRequest(
     }
 
     ApiRequest needing(String needed) {
-        return new ApiRequest(method, path, needed, body, timeout, acceptedStatus);
+        return new ApiRequest(method, path, needed, body, timeout, acceptedStatus, token);
     }
 
     ApiRequest withBody(String text) {
-        return new ApiRequest(method, path, rule, text, timeout, acceptedStatus);
+        return new ApiRequest(method, path, rule, text, timeout, acceptedStatus, token);
     }
 
     ApiRequest within(Duration limit) {
-        return new ApiRequest(method, path, rule, body, Optional.of(limit), acceptedStatus);
+        return new ApiRequest(method, path, rule, body, Optional.of(limit), acceptedStatus, token);
     }
 
     ApiRequest accepting(int status) {
-        return new ApiRequest(method, path, rule, body, timeout, status);
+        return new ApiRequest(method, path, rule, body, timeout, status, token);
+    }
+
+    ApiRequest withToken(String secret) {
+        return new ApiRequest(method, path, rule, body, timeout, acceptedStatus, Optional.of(secret));
     }
 
     boolean needsToken() {

@@ -5,11 +5,9 @@ import consul.launcher.config.Variable;
 import consul.launcher.config.Variables;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
@@ -68,32 +66,12 @@ final class ClientCertificate extends X509ExtendedKeyManager {
         try {
             PublicKey publicKey = chain.getFirst().getPublicKey();
             PrivateKey key = Pem.privateKey(keyFile, publicKey);
-            if (!isPair(key, publicKey)) {
+            if (!Pem.isPair(key, publicKey)) {
                 throw new TlsException(keyFile + " is not the key of the first certificate in " + certificateFile);
             }
             return new ClientCertificate("the certificate in " + certificateFile, chain, key);
         } catch (TlsException e) {
             throw e.naming(Variables.CONSUL_CLIENT_KEY);
-        }
-    }
-
-    /// Whether the public key verifies what the private one signs.
-    private static boolean isPair(PrivateKey key, PublicKey publicKey) {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            default -> key.getAlgorithm();
-        };
-        try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update(publicKey.getEncoded());
-            byte[] signed = signature.sign();
-            signature.initVerify(publicKey);
-            signature.update(publicKey.getEncoded());
-            return signature.verify(signed);
-        } catch (GeneralSecurityException | RuntimeException e) {
-            return false;
         }
     }
 

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
 import consul.launcher.config.Problem;
+import consul.launcher.config.SecuritySettings;
 import consul.launcher.consul.ApiAnswer.Denied;
 import consul.launcher.consul.ApiAnswer.Foreign;
 import consul.launcher.consul.ApiAnswer.Ok;
@@ -28,7 +29,8 @@ import java.util.function.Supplier;
 import okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
-/// Client of an agent's HTTP API, for Consul 1.8 and later. Each request is made once, bounded in time and size; a
+/// Client of an agent's HTTP API, for Consul 1.8 and later. A request is made once per token, bounded in time and size;
+/// a
 /// document that Consul wouldn't send is a refusal. Safe for several threads.
 public final class ConsulClient {
 
@@ -94,6 +96,10 @@ public final class ConsulClient {
 
     public Address address() {
         return transport.address();
+    }
+
+    public SecuritySettings security() {
+        return transport.security();
     }
 
     /// The status that an idle launcher polls. Needs no token.

@@ -1,5 +1,6 @@
 package consul.launcher.consul;
 
+import consul.launcher.config.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -47,7 +49,11 @@ public final class Pem {
     ///
     /// @throws TlsException if there is none
     public static List<X509Certificate> certificates(Path file) throws TlsException {
-        String text = read(file, "certificates");
+        return certificates(read(file, "certificates"), file.toString());
+    }
+
+    /// @param source the text's file or variable, for messages
+    static List<X509Certificate> certificates(String text, String source) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (PemBlock block : PemBlock.allOf(text)) {
             certificates.addAll(decode(block::bytes));
@@ -57,7 +63,7 @@ public final class Pem {
             certificates.addAll(decode(() -> text.getBytes(StandardCharsets.ISO_8859_1)));
         }
         if (certificates.isEmpty()) {
-            throw new TlsException(file + " holds no certificate: " + whyNo("CERTIFICATE", text));
+            throw new TlsException(source + " holds no certificate: " + whyNo("CERTIFICATE", text));
         }
         return certificates;
     }
@@ -80,22 +86,27 @@ public final class Pem {
     /// @param publicKey the key's other half, from its certificate
     /// @throws TlsException if there is no such key
     static PrivateKey privateKey(Path file, PublicKey publicKey) throws TlsException {
-        String text = read(file, "a private key");
+        return privateKey(read(file, "a private key"), file.toString(), publicKey);
+    }
+
+    /// @param source the text's file or variable, for messages
+    static PrivateKey privateKey(String text, String source, PublicKey publicKey) throws TlsException {
         List<PemBlock> keys =
                 PemBlock.allOf(text).stream().filter(PemBlock::isKey).toList();
         if (keys.isEmpty() || keys.getFirst().body().contains("\\n")) {
-            throw new TlsException(file + " holds no private key: " + whyNo("PRIVATE KEY", text));
+            throw new TlsException(source + " holds no private key: " + whyNo("PRIVATE KEY", text));
         }
         Optional<PemBlock> key =
                 keys.stream().filter(block -> !block.isEncrypted()).findFirst();
         if (key.isEmpty()) {
-            throw new TlsException("the key in " + file + " has a password, which 'openssl pkey' removes");
+            throw new TlsException("the key in " + source + " has a password, which 'openssl pkey' removes");
         }
         try {
             return decodeKey(key.get().bytes(), publicKey);
         } catch (GeneralSecurityException | RuntimeException e) {
-            throw new TlsException("the key in " + file + " is damaged, or is another certificate's: this one needs an "
-                    + publicKey.getAlgorithm() + " key");
+            throw new TlsException(
+                    "the key in " + source + " is damaged, or is another certificate's: this one needs an "
+                            + publicKey.getAlgorithm() + " key");
         }
     }
 
@@ -107,6 +118,26 @@ public final class Pem {
             return factory.generatePrivate(new PKCS8EncodedKeySpec(der));
         } catch (GeneralSecurityException e) {
             return factory.generatePrivate(new PKCS8EncodedKeySpec(pkcs8(der, publicKey.getEncoded())));
+        }
+    }
+
+    /// Whether the public key verifies what the private one signs.
+    static boolean isPair(PrivateKey key, PublicKey publicKey) {
+        String algorithm = switch (key.getAlgorithm()) {
+            case "RSA" -> "SHA256withRSA";
+            case "EC" -> "SHA256withECDSA";
+            default -> key.getAlgorithm();
+        };
+        try {
+            Signature signature = Signature.getInstance(algorithm);
+            signature.initSign(key);
+            signature.update(publicKey.getEncoded());
+            byte[] signed = signature.sign();
+            signature.initVerify(publicKey);
+            signature.update(publicKey.getEncoded());
+            return signature.verify(signed);
+        } catch (GeneralSecurityException | RuntimeException e) {
+            return false;
         }
     }
 

@@ -8,13 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.config.InstanceId;
 import consul.launcher.json.Json;
-import consul.launcher.json.JsonException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes and tokens,
+/// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes,
 /// and the service that shows how old the newest snapshot is.
 ///
 /// @param agent client of the agent that is asked
@@ -32,10 +30,6 @@ public record StateClient(ConsulClient agent) {
 
     private static final String KEYS = "key_prefix \"consul-launcher/\" = \"write\"";
     private static final String SESSIONS = "session = \"write\"";
-    private static final String ACL = "acl = \"read\"";
-
-    /// The prefix of the ids of Consul's built-in policies and its anonymous token.
-    private static final String BUILT_IN = "00000000-0000-0000-0000-0000000000";
 
     /// Reads a key; empty if there is none.
     ///
@@ -107,41 +101,6 @@ public record StateClient(ConsulClient agent) {
         }
         String instance = node.path("Meta").path(NodeInstance.KEY).asText();
         return Optional.of(instance).filter(InstanceId::isOne);
-    }
-
-    /// The policies and tokens that somebody added to the cluster, as `policy NAME` and `token ACCESSOR_ID`.
-    public ApiAnswer<List<String>> tokensAndPolicies() {
-        ApiAnswer<List<Policy>> answer =
-                agent.transport().list(get("/v1/acl/policies").needing(ACL), Policy::of);
-        return answer.then(policies -> accessorIds().map(tokens -> added(policies, tokens)));
-    }
-
-    private ApiAnswer<List<String>> accessorIds() {
-        return agent.transport().list(get("/v1/acl/tokens").needing(ACL), json -> Json.text(json, "AccessorID"));
-    }
-
-    private static List<String> added(List<Policy> policies, List<String> accessorIds) {
-        List<String> added = new ArrayList<>();
-        for (Policy policy : policies) {
-            if (!policy.id().startsWith(BUILT_IN)) {
-                added.add("policy " + policy.name());
-            }
-        }
-        // One token doesn't count: every cluster with ACLs has an initial management token.
-        List<String> tokens = accessorIds.stream()
-                .filter(id -> !id.startsWith(BUILT_IN))
-                .skip(1)
-                .toList();
-        for (String id : tokens) {
-            added.add("token " + id);
-        }
-        return added;
-    }
-
-    private record Policy(String id, String name) {
-        static Policy of(JsonNode json) throws JsonException {
-            return new Policy(Json.text(json, "ID"), Json.text(json, "Name"));
-        }
     }
 
     /// Registers a service without an address at the agent, or renews it, with a TTL check.

@@ -1,8 +1,5 @@
 package consul.launcher.container;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.SecretSettings.Secret;
-import consul.launcher.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +12,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
@@ -88,19 +84,5 @@ public final class ConfigFile {
         CRC32 crc = new CRC32();
         crc.update(bytes);
         return (int) (crc.getValue() % 1_000_000);
-    }
-
-    /// The secrets as a piece of Consul's configuration.
-    static String json(List<Secret> secrets) {
-        ObjectNode root = Json.newObject();
-        for (Secret secret : secrets) {
-            List<String> path = List.of(secret.key().split("[.]"));
-            ObjectNode parent = root;
-            for (String name : path.subList(0, path.size() - 1)) {
-                parent = parent.withObjectProperty(name);
-            }
-            parent.put(path.getLast(), secret.value());
-        }
-        return root.toString();
     }
 }

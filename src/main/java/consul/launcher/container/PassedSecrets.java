@@ -1,43 +1,42 @@
 package consul.launcher.container;
 
-import consul.launcher.config.Environment;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.Log;
-import consul.launcher.config.Problem;
-import consul.launcher.config.SecretSettings;
 import consul.launcher.config.SecretSettings.Secret;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The secrets in the file that Consul reads them from. It is written before the start, and again before a reload if
-/// a `_FILE` secret was rotated.
+/// The files that Consul reads its secrets from. They are written before the start, and again before a reload if a
+/// `_FILE` secret was rotated.
 public final class PassedSecrets implements SetupStep.Change {
+
+    private static final String OWNER_ONLY = "rw-------";
 
     private final Path file;
     private final Optional<FileOwner> owner;
-    private List<Secret> secrets;
 
-    PassedSecrets(Path file, List<Secret> secrets, Optional<FileOwner> owner) {
+    private GeneratedConfig config;
+
+    PassedSecrets(Path file, GeneratedConfig config, Optional<FileOwner> owner) {
         this.file = file;
-        this.secrets = secrets;
+        this.config = config;
         this.owner = owner;
     }
 
     @Override
     public void make(CommandRunner runner) throws IOException {
-        write(secrets);
+        write(config);
     }
 
-    /// Reads each secret again. One whose file can't be used keeps its value.
-    public void renew(Environment environment, Log log) {
-        List<Secret> current = new ArrayList<>();
-        for (Secret secret : secrets) {
-            current.add(readAgain(secret, environment, log));
-        }
-        if (current.equals(secrets)) {
+    /// Writes the secrets that have changed. One that the later reading lacks keeps its value.
+    public void renew(GeneratedConfig later, Log log) {
+        GeneratedConfig current = config.updatedBy(later);
+        if (current.equals(config)) {
             return;
         }
         try {
@@ -48,20 +47,11 @@ public final class PassedSecrets implements SetupStep.Change {
                     + "): make its directory writable, and send HUP again");
             return;
         }
-        for (Secret secret : current) {
-            if (!secrets.contains(secret)) {
-                logChange(secret, log);
-            }
-        }
-        secrets = current;
-    }
-
-    private static Secret readAgain(Secret old, Environment environment, Log log) {
-        SecretSettings read = SecretSettings.read(environment, (key, _) -> key.equals(old.key()));
-        for (Problem problem : read.problems()) {
-            log.warn("Consul keeps the old secret: " + problem.line());
-        }
-        return read.secrets().isEmpty() ? old : read.secrets().getFirst();
+        List<Secret> changed = new ArrayList<>(current.secretsAndFiles());
+        changed.removeAll(config.secretsAndFiles());
+        Log once = log.withoutRepetitions();
+        changed.forEach(secret -> logChange(secret, once));
+        config = current;
     }
 
     /// Consul's user may have replaced the directory by a link since the start.
@@ -71,16 +61,33 @@ public final class PassedSecrets implements SetupStep.Change {
         }
     }
 
-    private void write(List<Secret> all) throws IOException {
-        ConfigFile.write(file, ConfigFile.json(all), owner, "rw-------");
+    private void write(GeneratedConfig content) throws IOException {
+        for (Secret pem : content.tlsFiles()) {
+            ConfigFile.write(tlsDirectory().resolve(pem.key()), pem.value(), owner, OWNER_ONLY);
+        }
+        ConfigFile.write(file, content.json(), owner, OWNER_ONLY);
+    }
+
+    /// Creates the directory if it is missing. Fails if a link is in its place.
+    private Path tlsDirectory() throws IOException {
+        Path directory = file.resolveSibling(GeneratedConfig.TLS_DIRECTORY);
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectory(directory);
+        }
+        if (owner.isPresent()) {
+            owner.get().take(directory);
+        }
+        return directory;
     }
 
     private static void logChange(Secret secret, Log log) {
         if (secret.key().equals("encrypt")) {
             log.warn(secret.variable() + " has a new gossip key, which a running Consul ignores: install it with"
                     + " 'consul keyring', unless that is done");
-        } else {
+        } else if (secret.key().startsWith("acl.")) {
             log.info(secret.variable() + " has a new token, which is passed to Consul");
+        } else {
+            log.info(secret.variable() + " has changed, and is passed to Consul");
         }
     }
 }

@@ -11,6 +11,7 @@ import consul.launcher.config.Variables;
 import consul.launcher.container.DirectoryPlanner.Need;
 import consul.launcher.container.DirectoryPlanner.Outcome;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,12 +64,13 @@ public final class SetupPlanner {
     /// For `agent …` as a server or a client.
     ///
     /// @param data the agent's data directory; empty for an empty `-data-dir`, which is left to Consul
-    public Plan forAgent(Optional<Path> data, List<Secret> secrets) {
+    public Plan forAgent(Optional<Path> data, GeneratedConfig secrets) {
         require(configuredDataDirectory(data), "set CONSUL_DATA_DIR");
         otherDataDirectory(data);
-        configDirectory(localConfig.isEmpty() && secrets.isEmpty() ? Need.READ : Need.WRITE, secrets);
+        configDirectory(localConfig.isEmpty() && secrets.isEmpty() ? Need.READ : Need.WRITE, secrets.secretsAndFiles());
         replaceLocalConfig();
         replaceSecrets(secrets);
+        removeUnusedTlsFiles(secrets);
         privilegedPorts();
         return plan();
     }
@@ -199,12 +201,26 @@ public final class SetupPlanner {
         return SetupStep.writeLocalConfig(file, text, consul, SetupStep.Readers.GROUP);
     }
 
-    private void replaceSecrets(List<Secret> secrets) {
+    private void replaceSecrets(GeneratedConfig secrets) {
         Path file = config.resolve(SecretSettings.FILE);
         if (!secrets.isEmpty()) {
             steps.add(SetupStep.writeSecrets(file, secrets, consul));
         } else if (Files.exists(file)) {
             steps.add(SetupStep.remove(file, "whose variables are no longer set"));
+        }
+    }
+
+    private void removeUnusedTlsFiles(GeneratedConfig secrets) {
+        Path directory = config.resolve(GeneratedConfig.TLS_DIRECTORY);
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        for (String name : List.of(GeneratedConfig.AUTHORITY, GeneratedConfig.CERTIFICATE, GeneratedConfig.KEY)) {
+            boolean isUsed =
+                    secrets.tlsFiles().stream().anyMatch(pem -> pem.key().equals(name));
+            if (!isUsed && ConfigFile.isOwn(directory.resolve(name))) {
+                steps.add(SetupStep.remove(directory.resolve(name), "whose variable is no longer set"));
+            }
         }
     }
 

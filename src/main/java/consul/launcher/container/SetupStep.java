@@ -3,14 +3,12 @@ package consul.launcher.container;
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.Problem;
 import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.SecretSettings.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /// One change to make before Consul starts. Planned first, so that `plan` can show it; made only when nothing is
 /// wrong.
@@ -118,12 +116,11 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 });
     }
 
-    static SetupStep writeSecrets(Path file, List<Secret> secrets, Optional<FileOwner> owner) {
+    static SetupStep writeSecrets(Path file, GeneratedConfig secrets, Optional<FileOwner> owner) {
         return new SetupStep(
                 Action.WRITE,
                 file,
-                secrets.stream().map(Secret::toString).collect(Collectors.joining(", ", " (", "), mode 0600"))
-                        + owned(owner),
+                " (" + secrets + "), mode 0600" + owned(owner),
                 true,
                 "make the configuration directory writable for the launcher, which as root needs the capabilities CHOWN"
                         + " and DAC_OVERRIDE",

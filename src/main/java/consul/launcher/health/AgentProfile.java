@@ -34,6 +34,9 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
         if (discovery.searchesByTag() && !discovery.hasOwnPace()) {
             duties.add(Duty.FIRST_JOIN);
         }
+        if (role == AgentRole.SERVER && settings.security().hasManagementToken()) {
+            duties.add(Duty.TOKENS);
+        }
         FailSafe failSafe = new FailSafe(settings);
         duties.removeIf(duty -> !isAllowed(duty, failSafe));
         return new AgentProfile(role, duties, settings.agent().bootstrapExpect().orElse(0), instanceId, Math.random());
@@ -41,6 +44,7 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
 
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {
         return switch (duty) {
+            case TOKENS -> true;
             case SNAPSHOT -> failSafe.allowsSnapshots();
             case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
             case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();

@@ -11,13 +11,15 @@ import java.util.Set;
 ///
 /// @param logCompleteAt when this server's raft log was last known to be complete
 /// @param hasReport whether the report of an outage is in the data directory
+/// @param tokenMissingSince since when the cluster is known to lack a token of this agent's variables
 public record Health(
         Instant now,
         Timed<Leader> leader,
         Timed<Servers> servers,
         Timed<Instance> instance,
         Optional<Instant> logCompleteAt,
-        boolean hasReport) {
+        boolean hasReport,
+        Optional<Instant> tokenMissingSince) {
 
     /// Which leader the agent knows.
     public enum Leader {
@@ -25,7 +27,7 @@ public record Health(
         NOT_YET,
         LOST,
         KNOWN,
-        /// This server leads. Told from `KNOWN` only where it takes snapshots.
+        /// This server leads. Told from `KNOWN` only where it takes snapshots or creates tokens.
         SELF,
         /// The own agent has never answered, or has ended, or another one answers at its address.
         UNWATCHED
@@ -58,10 +60,15 @@ public record Health(
     /// The health before the agent's first answer, and after its end.
     public static Health withoutAgent(Instant now, Timed<Instance> instance) {
         Timed<Leader> leader = new Timed<>(Leader.UNWATCHED, now);
-        return new Health(now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false);
+        return new Health(
+                now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false, Optional.empty());
     }
 
-    boolean hasLeader() {
+    public Health withTokenMissingSince(Optional<Instant> since) {
+        return new Health(now, leader, servers, instance, logCompleteAt, hasReport, since);
+    }
+
+    public boolean hasLeader() {
         return leader.state() == Leader.KNOWN || leader.state() == Leader.SELF;
     }
 

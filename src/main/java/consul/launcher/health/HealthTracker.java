@@ -10,6 +10,7 @@ import consul.launcher.health.Health.Leader;
 import consul.launcher.protocol.Duty;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /// Turns the polls of the own agent into its [Health]. Asks the agent only for what a configured duty depends on.
 public final class HealthTracker {
@@ -52,16 +53,22 @@ public final class HealthTracker {
     }
 
     public Health health(Timed<Health.Instance> instance) {
-        return new Health(clock.instant(), leader, servers.current(), instance, raftLog.completeAt(), hasReport());
+        return new Health(
+                clock.instant(),
+                leader,
+                servers.current(),
+                instance,
+                raftLog.completeAt(),
+                hasReport(),
+                Optional.empty());
     }
 
     private Leader leaderOf(AgentStatus status) {
         if (!status.hasLeader()) {
             return hasHadLeader ? Leader.LOST : Leader.NOT_YET;
         }
-        if (profile.has(Duty.SNAPSHOT)
-                && ownAddress.isEmpty()
-                && agents.self() instanceof ApiAnswer.Ok(AgentReport self)) {
+        boolean hasLeaderDuty = profile.has(Duty.SNAPSHOT) || profile.has(Duty.TOKENS);
+        if (hasLeaderDuty && ownAddress.isEmpty() && agents.self() instanceof ApiAnswer.Ok(AgentReport self)) {
             ownAddress = self.address();
         }
         return status.knownLeader().orElseThrow().equals(ownAddress) ? Leader.SELF : Leader.KNOWN;

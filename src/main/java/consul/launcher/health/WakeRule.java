@@ -56,6 +56,7 @@ public record WakeRule(AgentProfile agent, Health health) {
             case TAG_CHECK -> agent.isServer() ? tagCheckOfServer() : tagCheckOfClient();
             case FIRST_JOIN -> firstJoin();
             case REJOIN -> rejoin();
+            case TOKENS -> tokens();
             case QUORUM -> health.hasLeader() ? survey() : outage();
             case SNAPSHOT -> when(health.leader().state() == Leader.SELF, Cause.LEADING, health.leader());
             case LAUNCH_HOOK ->
@@ -126,6 +127,16 @@ public record WakeRule(AgentProfile agent, Health health) {
             return when(health.isLeaderlessFor(RESTART_DELAY), Cause.NO_LEADER, health.leader());
         }
         return when(health.isLeaderlessFor(FORMING_DELAY), Cause.STARTING, health.leader());
+    }
+
+    /// Once for each leadership, and again when a token is gone, as after the restore of an old snapshot.
+    private Optional<Need> tokens() {
+        boolean leads = health.leader().state() == Leader.SELF;
+        if (leads && health.tokenMissingSince().isPresent()) {
+            return Optional.of(
+                    new Need(Cause.TOKEN_MISSING, health.tokenMissingSince().get()));
+        }
+        return when(leads, Cause.LEADING, health.leader());
     }
 
     private Optional<Need> terminationHook() {

@@ -10,8 +10,6 @@ import consul.launcher.command.Flag;
 import consul.launcher.command.Host;
 import consul.launcher.command.PersistedTokenCheck;
 import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.SecretSettings;
-import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Settings.Part;
 import consul.launcher.config.Sourced;
@@ -19,6 +17,7 @@ import consul.launcher.config.Variables;
 import consul.launcher.container.AddressFlags;
 import consul.launcher.container.ConfigFile;
 import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.GeneratedConfig;
 import consul.launcher.container.NetworkInterfaces;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupPlanner;
@@ -60,8 +59,10 @@ final class AgentPlanner {
     PlanResult plan() {
         // What the user asks for.
         List<Flag> addressFlags = addressFlags();
-        AgentDefinition agent = readDefinition(addressFlags);
-        new DefinitionCheck(agent, diagnostics).run();
+        AgentDefinition given = readDefinition(addressFlags);
+        new DefinitionCheck(given, diagnostics).run();
+        GeneratedConfig generated = new SecretsPlanner(context, given, diagnostics).plan();
+        var agent = new AgentDefinition(given.variables(), given.explicit().withGenerated(generated.settings()));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         Settings cluster = settings.with(discovery.implied());
         if (!agent.wanted().isEmpty()) {
@@ -73,8 +74,7 @@ final class AgentPlanner {
         Privileges user = container.user();
         ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
         Path data = location.directory();
-        List<Secret> secrets = secrets(agent);
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, secrets);
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
 
         // Which instance this is. Asked even after a problem, so that all problems come at once.
         Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent);
@@ -94,7 +94,7 @@ final class AgentPlanner {
         advice.addGeneral(cluster, context.credentials());
         advice.noteIfAlone();
         new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
-        new PersistedTokenCheck(agent.explicit(), secrets, diagnostics).run(data);
+        new PersistedTokenCheck(agent.explicit(), generated.secrets(), diagnostics).run(data);
 
         return new LaunchPlan(
                 /* startsAgent= */ true,
@@ -144,13 +144,6 @@ final class AgentPlanner {
             diagnostics.warn("CONSUL_CONFIG_DIR is " + directory + ", which doesn't exist, so no file of yours"
                     + " configures this agent from there: correct the name, or create the directory");
         }
-    }
-
-    private List<Secret> secrets(AgentDefinition agent) {
-        SecretSettings read = SecretSettings.read(
-                settings.environment(), (key, variable) -> agent.passesSecret(key, variable, diagnostics));
-        diagnostics.problems().addAll(read.problems());
-        return read.secrets();
     }
 
     private Host host(Path data, List<String> foundServers) {

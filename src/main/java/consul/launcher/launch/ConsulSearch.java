@@ -20,8 +20,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Checks whether Consul's own search by tag can work here, and searches in its place where it can't.
 ///
@@ -31,7 +29,6 @@ import java.util.regex.Pattern;
 /// @param reachable whether a connection to an endpoint can be opened
 public record ConsulSearch(Settings settings, Identity identity, CommandRunner runner, Predicate<URI> reachable) {
 
-    private static final Pattern VERSION = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})");
     private static final int CONNECT_MILLIS = 2000;
     private static final int HTTPS_PORT = 443;
 
@@ -101,19 +98,8 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
     }
 
     private boolean asksDualStack() {
-        try {
-            Matcher version =
-                    VERSION.matcher(runner.run(List.of("consul", "version")).output());
-            if (!version.find()) {
-                return false;
-            }
-            int major = Integer.parseInt(version.group(1));
-            int minor = Integer.parseInt(version.group(2));
-            return major > 1 || (major == 1 && minor >= 22);
-        } catch (IOException e) {
-            // The start reports a Consul that can't be run.
-            return false;
-        }
+        Optional<ConsulVersion> version = ConsulVersion.ask(runner);
+        return version.isPresent() && !version.get().isBefore(1, 22);
     }
 
     private static boolean connects(URI endpoint) {

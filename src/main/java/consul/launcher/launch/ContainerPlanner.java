@@ -6,10 +6,10 @@ import consul.launcher.command.ConfigurationText;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.command.Flag;
 import consul.launcher.config.Problem;
-import consul.launcher.config.SecretSettings.Secret;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.GeneratedConfig;
 import consul.launcher.container.MissingDirectory;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;
@@ -64,7 +64,8 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
         }
     }
 
-    SetupPlanner.Plan setupForAgent(AgentDefinition agent, Privileges user, DataLocation data, List<Secret> secrets) {
+    SetupPlanner.Plan setupForAgent(
+            AgentDefinition agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
         var planner = new SetupPlanner(context.settings(), context.credentials(), user, localConfigForAgent());
         if (agent.role().isEmpty()) {
             return SetupPlanner.Plan.NOTHING;

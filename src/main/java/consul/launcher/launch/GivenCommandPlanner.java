@@ -12,6 +12,7 @@ import consul.launcher.config.SecretSettings;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Variables;
 import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.GeneratedConfig;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupPlanner;
 import consul.launcher.metadata.Identity;
@@ -52,7 +53,7 @@ final class GivenCommandPlanner {
         Privileges user = container.user();
         ContainerPlanner.DataLocation location = container.dataLocation(List.of());
         Path data = location.directory();
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, List.of());
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, new GeneratedConfig());
         if (findings.hasProblems()) {
             return findings.refuse(agent.role(), data, discovery);
         }

@@ -4,7 +4,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.FailSafe;
 import consul.launcher.config.Log;
 import consul.launcher.config.Problem;
-import consul.launcher.container.PassedSecrets;
+import consul.launcher.config.Variables;
 import consul.launcher.container.SetupStep;
 import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
@@ -153,21 +153,16 @@ public final class RunCommand {
         ProcessBuilder consul = new ProcessBuilder(plan.execution().words());
         consul.environment().putAll(plan.execution().environment());
         starter.restore(consul.environment());
+        // Consul has these in files, and its script checks and watch handlers would inherit them.
+        consul.environment().remove(Variables.CONSUL_ACL_MANAGEMENT_TOKEN.name());
+        consul.environment().remove(Variables.CONSUL_TLS_KEY.name());
 
         Session session = Session.available(environment);
         Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
-        var supervisor = new Supervisor(consul, options, watch, () -> renewSecrets(plan), log);
+        var supervisor = new Supervisor(consul, options, watch, new SecretRenewal(plan, context)::run, log);
         int exitCode = supervisor.run();
         new StopNote(plan, log).write(supervisor.stopSignal(), exitCode);
         return exitCode;
-    }
-
-    private void renewSecrets(LaunchPlan plan) {
-        for (SetupStep step : plan.steps()) {
-            if (step.change() instanceof PassedSecrets secrets) {
-                secrets.renew(environment, log);
-            }
-        }
     }
 }

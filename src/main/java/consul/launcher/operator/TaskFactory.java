@@ -15,6 +15,7 @@ import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.operator.acl.TokenTask;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.operator.cluster.Observer;
@@ -74,6 +75,7 @@ final class TaskFactory {
             case REJOIN -> new RejoinTask(joiner(), Math::random);
             case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
             case TERMINATION_HOOK -> hook(settings.hooks().termination().orElseThrow());
+            case TOKENS -> new TokenTask(agent, log);
             case QUORUM -> new QuorumTask(settings.recovery(), observer, files, consul(), log);
             case SNAPSHOT -> new SnapshotTask(settings, ownAgent(SNAPSHOT_API_TIMEOUT), observer, files, log);
         };

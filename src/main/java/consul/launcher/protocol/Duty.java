@@ -13,6 +13,8 @@ public enum Duty {
     REJOIN(Duration.ofMinutes(3)),
     LAUNCH_HOOK(Duration.ofMinutes(2)),
     TERMINATION_HOOK(Duration.ofMinutes(2)),
+    /// Creates the agent's and the default ACL token.
+    TOKENS(Duration.ofMinutes(2)),
     /// Learns the servers' instances, and recovers a lost quorum. One step may copy the raft directory.
     QUORUM(Duration.ofMinutes(25)),
     /// Restores a lost cluster, and takes snapshots. One step may transfer gigabytes.

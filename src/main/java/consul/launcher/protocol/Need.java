@@ -14,6 +14,8 @@ public record Need(Cause cause, Instant since) {
         /// The server has a leader, but sees no other server.
         ALONE,
         LEADING,
+        /// The server leads, and the cluster doesn't know one of its tokens.
+        TOKEN_MISSING,
         IN_SERVICE,
         /// The instance is being terminated, and its server hasn't left the cluster.
         TERMINATING,

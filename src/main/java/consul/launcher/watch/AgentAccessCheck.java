@@ -35,6 +35,7 @@ final class AgentAccessCheck {
     private int foreignAnswers;
     private Phase phase;
     private boolean hadProblem;
+    private boolean hasWaitedForToken;
 
     AgentAccessCheck(Set<Feature> features, ConsulClient agent, Log log) {
         this.features = features;
@@ -89,6 +90,12 @@ final class AgentAccessCheck {
     /// An answer that tells nothing about rules, as without ACLs, ends the check too.
     private void checkRules(String node) {
         ApiAnswer<Set<AclRule>> answer = agent.lacking(Feature.rules(features), node);
+        if (answer instanceof ApiAnswer.Denied && agent.security().managesAcls() && !hasWaitedForToken) {
+            // The leader of a new cluster is about to create the token.
+            hasWaitedForToken = true;
+            backoff.failed();
+            return;
+        }
         if (answer instanceof ApiAnswer.Denied) {
             warn(Feature.withUnknownToken(features) + ": " + Feature.REMEDY);
             return;

@@ -38,6 +38,7 @@ final class PollLoop {
     private final DeadVoterCheck deadVoters;
     private final AgentAccessCheck access;
     private final SnapshotService snapshotService;
+    private final TokenCheck tokens;
     private final HealthTracker tracker;
 
     private volatile boolean stopped;
@@ -52,6 +53,7 @@ final class PollLoop {
         this.termination = new TerminationCheck(agent, whenInstanceEnds, log);
         this.deadVoters = new DeadVoterCheck(client, log);
         this.access = new AgentAccessCheck(agent.features(), client, log);
+        this.tokens = new TokenCheck(client, log);
         this.snapshotService = new SnapshotService(new StateClient(client));
         this.tracker = new HealthTracker(
                 agent.profile(), new ConsulAgents(client, client::at), agent.files(), agent.clock(), log);
@@ -83,7 +85,7 @@ final class PollLoop {
 
     private void actOnHealth() {
         Health health = health();
-        dispatch(health);
+        dispatch(health.withTokenMissingSince(tokens.poll(health)));
         if (agent.profile().has(Duty.SNAPSHOT)) {
             snapshotService.poll(health.leader().state());
             if (health.leader().state() == Health.Leader.SELF) {

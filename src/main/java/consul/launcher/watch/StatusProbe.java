@@ -15,6 +15,9 @@ final class StatusProbe {
 
     private static final int POLLS_BEFORE_WARNING = 10;
 
+    /// A client that gets its certificate from a server has no API until the cluster has a leader.
+    private static final int POLLS_FOR_CERTIFICATE = 60;
+
     /// Limits how late the readiness of a client is noticed if its token may not list members.
     private static final int MAX_SKIPPED_POLLS = 10;
 
@@ -23,6 +26,7 @@ final class StatusProbe {
     private final AgentProfile profile;
     private final ConsulClient agent;
     private final Log log;
+    private final int pollsBeforeWarning;
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     private int pollsWithoutAnswer;
@@ -32,6 +36,7 @@ final class StatusProbe {
         this.profile = profile;
         this.agent = agent;
         this.log = log;
+        this.pollsBeforeWarning = agent.security().usesAutoEncrypt() ? POLLS_FOR_CERTIFICATE : POLLS_BEFORE_WARNING;
     }
 
     boolean hasEverAnswered() {
@@ -79,7 +84,7 @@ final class StatusProbe {
             hasEverAnswered = true;
         }
         pollsWithoutAnswer = status.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
-        if (pollsWithoutAnswer == POLLS_BEFORE_WARNING) {
+        if (pollsWithoutAnswer == pollsBeforeWarning) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
                     + status.leader().describe()
                     + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT");

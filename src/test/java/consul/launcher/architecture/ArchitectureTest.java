@@ -42,6 +42,7 @@ final class ArchitectureTest {
             "operator.task",
             "operator.join",
             "operator.hooks",
+            "operator.acl",
             "operator.recovery",
             "operator.snapshot",
             "operator");

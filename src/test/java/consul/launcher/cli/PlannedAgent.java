@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.SecretSettings;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variable;
+import consul.launcher.config.Variables;
+import consul.launcher.container.CommandRunner;
 import consul.launcher.launch.LaunchPlan;
 import consul.launcher.launch.LaunchPlanner;
 import consul.launcher.launch.LauncherContext;
@@ -21,10 +24,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Plans an agent within a test's JVM, with directories in `home`.
-record PlannedAgent(Settings settings, PlanResult result) {
+///
+/// @param ofFiles the values that the variables with a `_FILE` form had then, from either form
+record PlannedAgent(Settings settings, PlanResult result, List<Object> ofFiles) {
 
     static PlannedAgent of(Path home, Map<String, String> variables) {
+        return of(home, variables, "");
+    }
+
+    /// @param version what `consul version` prints
+    static PlannedAgent of(Path home, Map<String, String> variables, String version) {
         CommandLine launcher = new CommandLine();
+        launcher.help = new CommandRunner.Result(0, version);
         launcher.clock = InstantSource.fixed(Instant.EPOCH);
         Identity instance = CommandLine.instance("i-0123456789abcdef0", "eu-west-1", NetworkMode.HOST);
         launcher.identity = (_, _) -> new IdentityLookup.Found(instance);
@@ -33,7 +44,17 @@ record PlannedAgent(Settings settings, PlanResult result) {
         launcher.variables.put("CONSUL_CONFIG_DIR", home.toString());
         launcher.variables.putAll(variables);
         LauncherContext context = launcher.context(Path.of("/proc"), home.resolve("etc"), "");
-        return new PlannedAgent(context.settings(), new LaunchPlanner(context).plan(List.of("agent")));
+        List<Object> ofFiles = new ArrayList<>();
+        for (Variable<?> variable : Variables.all()) {
+            if (variable.hasFileForm()) {
+                context.settings()
+                        .environment()
+                        .readEitherForm(variable)
+                        .value()
+                        .ifPresent(ofFiles::add);
+            }
+        }
+        return new PlannedAgent(context.settings(), new LaunchPlanner(context).plan(List.of("agent")), ofFiles);
     }
 
     /// Consul's command line; empty if the start is refused.

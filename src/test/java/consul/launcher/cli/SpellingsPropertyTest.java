@@ -8,6 +8,7 @@ import consul.launcher.config.Settings;
 import consul.launcher.config.ValueType;
 import consul.launcher.config.Variable;
 import consul.launcher.config.Variables;
+import consul.launcher.testkit.ServerCertificate;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -15,7 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,8 @@ final class SpellingsPropertyTest {
             "§\u200b§",
             "§\ufffd");
 
+    private static final Map<String, String> TLS = ServerCertificate.valid().variables();
+
     @TempDir
     Path home;
 
@@ -92,14 +97,15 @@ final class SpellingsPropertyTest {
     @MethodSource("withFileForm")
     void aFileMeansTheSameOrIsNamed(Variable<?> variable) throws IOException {
         Random random = new Random(SEED + variable.hashCode());
-        String text = variable.type().example();
+        String text = cleanText(variable);
         PlannedAgent clean = planWithFile(variable, text, "UTF-8").starts();
+        assertTrue(clean.ofFiles().toString().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
 
         for (int i = 0; i < CASES; i++) {
             String typed = wrapped(text, random);
             assertEquals(
-                    List.of(text),
-                    planWithFile(variable, typed, pick(ENCODINGS, random)).secrets(),
+                    clean.ofFiles(),
+                    planWithFile(variable, typed, pick(ENCODINGS, random)).ofFiles(),
                     typed);
         }
         for (String mistake : MISTAKES) {
@@ -126,7 +132,7 @@ final class SpellingsPropertyTest {
             return List.of(agent.words());
         }
         return List.of(
-                agent.words(), agent.secrets(), agent.settings().environment().read(variable));
+                agent.words(), agent.ofFiles(), agent.settings().environment().read(variable));
     }
 
     private static boolean isAddress(Variable<?> variable) {
@@ -136,10 +142,12 @@ final class SpellingsPropertyTest {
     private String cleanText(Variable<?> variable) throws IOException {
         String name = variable.name();
         if (name.endsWith("_FILE")) {
-            return Files.writeString(
-                            home.resolve("secret"),
-                            Variables.CONSUL_ENCRYPT.type().example())
-                    .toString();
+            Optional<Variable<?>> inFile = Variables.named(name.replace("_FILE", ""));
+            String content = inFile.isPresent() ? cleanText(inFile.get()) : "text";
+            return Files.writeString(home.resolve("secret"), content).toString();
+        }
+        if (TLS.containsKey(name)) {
+            return TLS.get(name);
         }
         if (name.endsWith("_DIR")) {
             return home.toString();
@@ -185,6 +193,10 @@ final class SpellingsPropertyTest {
                 "TAG_KEY", "cluster",
                 "TAG_VALUE", "main",
                 "CONSUL_SNAPSHOT_URL", "s3://bucket"));
+        if (variable.name().matches("CONSUL_TLS_(CA|CERT|KEY|VERIFY).*")) {
+            variables.putAll(TLS);
+            variables.remove(variable.name().replace("_FILE", ""));
+        }
         variables.put(variable.name(), text);
         return PlannedAgent.of(home, variables);
     }

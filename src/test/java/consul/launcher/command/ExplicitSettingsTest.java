@@ -179,8 +179,8 @@ class ExplicitSettingsTest {
     void keepsASecretOfTheUsersOwn(String secret, String key) {
         Draft draft = Draft.of("agent").file(directory, "a.json", "{\"" + key + "\": \"HUNTER2\"}");
 
-        assertFalse(draft.definition().passesSecret(secret, "CONSUL_X", draft.diagnostics()));
-        assertTrue(Draft.of("agent").definition().passesSecret(secret, "CONSUL_X", new Diagnostics()));
+        assertFalse(draft.definition().takesFromVariable(secret, "CONSUL_X", draft.diagnostics()));
+        assertTrue(Draft.of("agent").definition().takesFromVariable(secret, "CONSUL_X", new Diagnostics()));
     }
 
     private void write(String name, String text) throws IOException {

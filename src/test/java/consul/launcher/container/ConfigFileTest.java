@@ -50,6 +50,7 @@ final class ConfigFileTest {
     }
 
     private static Object parsed(Secret... secrets) throws IOException {
-        return new ObjectMapper().readValue(ConfigFile.json(List.of(secrets)), Map.class);
+        return new ObjectMapper()
+                .readValue(new GeneratedConfig(List.of(secrets), Map.of(), List.of()).json(), Map.class);
     }
 }

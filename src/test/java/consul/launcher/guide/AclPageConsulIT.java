@@ -2,7 +2,7 @@ package consul.launcher.guide;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.testkit.Command;
+import consul.launcher.testkit.DocPage;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
@@ -66,7 +66,7 @@ final class AclPageConsulIT {
     void enablesAclsOnALivingCluster() throws IOException {
         deploy(acl("allow"));
         LocalCluster.until("the ACL system to be ready", () -> server().log().contains("initializing acls"));
-        run("Tokens", Map.of());
+        run("Tokens by hand", Map.of());
         String token = Files.readAllLines(directory.resolve("agent.txt")).stream()
                 .filter(line -> line.startsWith("SecretID"))
                 .map(line -> line.replaceFirst("\\S+\\s+", ""))
@@ -94,7 +94,7 @@ final class AclPageConsulIT {
         deploy(", \"encrypt_verify_incoming\": false");
         deploy("");
 
-        run("Rotation", Map.of("OLD", FIRST_KEY));
+        run("The gossip key", Map.of("OLD", FIRST_KEY));
 
         Running.Finished keys =
                 RealConsul.find().run(SERVER.address(), "keyring", "-list").exits(0);
@@ -106,13 +106,10 @@ final class AclPageConsulIT {
     }
 
     /// Runs the commands that the page has below a heading, as they are written.
-    private void run(String heading, Map<String, String> variables) throws IOException {
-        String page = Files.readString(Path.of("docs/acl.md"));
-        String section = page.substring(page.indexOf("\n## " + heading + "\n"));
-        String commands = section.split("```\n", -1)[1];
-        Command.of("bash", "-euo", "pipefail", "-c", commands)
+    private void run(String heading, Map<String, String> variables) {
+        new DocPage(Path.of("docs/acl.md"))
+                .commands(heading)
                 .in(directory)
-                .without("CONSUL_")
                 .with(variables)
                 .with("CONSUL_HTTP_ADDR", SERVER.address() + ":8500")
                 .before(RealConsul.find().binary().resolveSibling(""))

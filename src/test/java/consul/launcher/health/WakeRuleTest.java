@@ -137,7 +137,8 @@ final class WakeRuleTest {
                 servers,
                 new Timed<>(instance, START),
                 logCompleteAt,
-                hasReport);
+                hasReport,
+                Optional.empty());
         return new WakeRule(profile, health).needs().get(duty);
     }
 

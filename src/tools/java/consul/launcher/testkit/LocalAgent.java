@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,13 +62,20 @@ public final class LocalAgent {
     private final Map<String, String> environment;
     private final Path log;
     private final Running process;
+    private final Supplier<String> token;
     private volatile boolean stopped;
 
-    LocalAgent(Spec spec, Map<String, String> environment, Path log, Running process) {
+    LocalAgent(Spec spec, Map<String, String> environment, Path log, Running process, Supplier<String> token) {
+        this.token = token;
         this.spec = spec;
         this.environment = Map.copyOf(environment);
         this.log = log;
         this.process = process;
+    }
+
+    /// The same agent, asked with this ACL token; without one for an empty text.
+    public LocalAgent as(String secret) {
+        return new LocalAgent(spec, environment, log, process, () -> secret);
     }
 
     public Spec spec() {
@@ -262,6 +270,9 @@ public final class LocalAgent {
                 URI.create("http://" + spec.address() + ":8500" + path).toURL().openConnection();
         connection.setConnectTimeout(ASK_MILLIS);
         connection.setReadTimeout(ASK_MILLIS);
+        if (!token.get().isEmpty()) {
+            connection.setRequestProperty("X-Consul-Token", token.get());
+        }
         return connection;
     }
 

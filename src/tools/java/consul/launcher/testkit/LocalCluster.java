@@ -54,6 +54,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalAgent> agents = new ArrayList<>();
     private final String mark = UUID.randomUUID().toString();
     private boolean closed;
+    private volatile String token = "";
 
     /// @param launcher the program `consul-launcher`
     /// @param directory an existing one; gets the agents' data and logs
@@ -102,6 +103,15 @@ public final class LocalCluster implements AutoCloseable {
     /// The program `consul-launcher`.
     public Path launcher() {
         return launcher;
+    }
+
+    public RealConsul consul() {
+        return consul;
+    }
+
+    /// The ACL token with which the agents are asked from now on.
+    public void useToken(String secret) {
+        token = secret;
     }
 
     public Ec2Mock ec2() {
@@ -202,7 +212,7 @@ public final class LocalCluster implements AutoCloseable {
                 .with(environment)
                 .to(log)
                 .start();
-        LocalAgent agent = new LocalAgent(spec, environment, log, process);
+        LocalAgent agent = new LocalAgent(spec, environment, log, process, () -> token);
         agents.add(agent);
         return agent;
     }

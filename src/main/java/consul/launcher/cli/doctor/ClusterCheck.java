@@ -2,7 +2,10 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.Problem;
+import consul.launcher.config.SecuritySettings;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variable;
+import consul.launcher.consul.AclClient;
 import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
@@ -21,6 +24,9 @@ record ClusterCheck(ConsulClient agent, DoctorReport report) {
         if (role == AgentRole.SERVER) {
             checkMembers();
         }
+        if (settings.security().managesAcls()) {
+            checkTokensOfVariables();
+        }
         Set<Feature> features = Feature.of(role, settings);
         if (!features.isEmpty()) {
             checkToken(features);
@@ -33,6 +39,17 @@ record ClusterCheck(ConsulClient agent, DoctorReport report) {
     private void checkMembers() {
         if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)) {
             RenamedServers.problems(members).forEach(problem -> report.problem("members", problem));
+        }
+    }
+
+    private void checkTokensOfVariables() {
+        ApiAnswer<List<Variable<String>>> answer = new AclClient(agent).unknown(SecuritySettings.TOKENS);
+        if (answer instanceof ApiAnswer.Ok(List<Variable<String>> unknown)) {
+            List<Problem> problems =
+                    unknown.stream().map(AclClient::problemOfUnknown).toList();
+            report.problemsOrOk("acl", problems, "the cluster knows the tokens in the variables");
+        } else {
+            report.skipped("acl", "the tokens can't be checked: " + answer.describe());
         }
     }
 

@@ -1,5 +1,6 @@
 package consul.launcher.operator.snapshot;
 
+import consul.launcher.consul.AclClient;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.StateClient;
@@ -47,7 +48,7 @@ record OwnData(ConsulClient agent) {
             }
         });
         if (entries.containsKey("ACLToken")) {
-            found.addAll(SnapshotSaver.value(state.tokensAndPolicies(), "for its tokens"));
+            found.addAll(SnapshotSaver.value(new AclClient(agent).addedByUsers(), "for its tokens"));
         }
         return found;
     }

@@ -1,4 +1,4 @@
-package consul.launcher.consul;
+package consul.launcher.config;
 
 import java.util.ArrayList;
 import java.util.Base64;
@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// What stands between a `-----BEGIN LABEL-----` and its `-----END LABEL-----` (RFC 7468).
-record PemBlock(String label, String body) {
+public record PemBlock(String label, String body) {
 
     private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END) ([A-Z0-9 ]{1,40})-----");
 
     /// The complete blocks of a text. Whatever stands around them is ignored.
-    static List<PemBlock> allOf(String text) {
+    public static List<PemBlock> allOf(String text) {
         List<PemBlock> blocks = new ArrayList<>();
         String open = "";
         int start = 0;
@@ -29,18 +29,18 @@ record PemBlock(String label, String body) {
         return blocks;
     }
 
-    boolean isKey() {
+    public boolean isKey() {
         return label.endsWith("PRIVATE KEY");
     }
 
-    boolean isEncrypted() {
+    public boolean isEncrypted() {
         return label.startsWith("ENCRYPTED") || body.contains("DEK-Info:");
     }
 
     /// The content, without header lines such as `Comment: …`.
     ///
     /// @throws IllegalArgumentException if it isn't base64
-    byte[] bytes() {
+    public byte[] bytes() {
         StringBuilder base64 = new StringBuilder();
         body.lines().filter(line -> !line.contains(":")).forEach(base64::append);
         return Base64.getMimeDecoder().decode(base64.toString());

@@ -1,0 +1,151 @@
+package consul.launcher.consul;
+
+import consul.launcher.command.Diagnostics;
+import consul.launcher.config.Docs;
+import consul.launcher.config.Problem;
+import consul.launcher.config.SecretSettings.Secret;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the faults of certificates with which Consul starts, but never joins its cluster.
+public record CertificateCheck(Instant now, Diagnostics diagnostics) {
+
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
+
+    /// A new certificate may come from a machine whose clock is ahead. Consul retries until it is valid.
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+    // The extended key usages of RFC 5280.
+    private static final String ANY_USAGE = "2.5.29.37.0";
+    private static final List<String> SERVER_AND_CLIENT = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
+
+    /// The type of a subject alternative name.
+    private static final Integer DNS_NAME = 2;
+
+    /// Checks a bundle of authorities, and returns those that haven't expired. A rotation leaves old ones in it.
+    public List<X509Certificate> authorities(Secret bundle) {
+        try {
+            List<X509Certificate> all = Pem.certificates(bundle.value(), bundle.variable());
+            checkDates(Collections.max(all, Comparator.comparing(CertificateCheck::end)), bundle.variable());
+            return all.stream().filter(authority -> end(authority).isAfter(now)).toList();
+        } catch (TlsException e) {
+            problem(String.valueOf(e.getMessage()), "give the authority's certificate");
+            return List.of();
+        }
+    }
+
+    /// @param name what other agents expect, such as `server.dc1.consul`; empty if it isn't known
+    /// @param authorities empty if they aren't known
+    public void server(Secret certificate, Secret key, Optional<String> name, List<X509Certificate> authorities) {
+        String source = certificate.variable();
+        try {
+            List<X509Certificate> chain = Pem.certificates(certificate.value(), source);
+            X509Certificate own = chain.getFirst();
+            chain.forEach(link -> checkDates(link, source));
+            checkUsages(own, source);
+            if (name.isPresent()) {
+                checkName(own, name.get(), source);
+            }
+            if (!authorities.isEmpty() && end(own).isAfter(now)) {
+                checkSignature(chain, authorities, source);
+            }
+            PrivateKey privateKey = Pem.privateKey(key.value(), key.variable(), own.getPublicKey());
+            if (!Pem.isPair(privateKey, own.getPublicKey())) {
+                problem(
+                        key.variable() + " is the key of another certificate than the first in " + source,
+                        "give the key that belongs to it");
+            }
+        } catch (TlsException e) {
+            problem(String.valueOf(e.getMessage()), "give the servers' certificate and its key");
+        } catch (CertificateException e) {
+            problem(source + " has damaged extensions", "issue it again");
+        }
+    }
+
+    private void checkDates(X509Certificate certificate, String source) {
+        Instant end = end(certificate);
+        String rotate = "issue a new one (" + Docs.page("acl.md") + ")";
+        if (!end.isAfter(now)) {
+            problem(source + " expired at " + end, rotate);
+        } else if (start(certificate).isAfter(now.plus(CLOCK_SKEW))) {
+            problem(source + " is not valid before " + start(certificate), "wait, or correct this machine's clock");
+        } else if (end.isBefore(now.plus(EXPIRY_WARNING))) {
+            diagnostics.warn(source + " expires at " + end + ", and then no agent can reach a server: " + rotate);
+        }
+    }
+
+    /// A server connects to the others, so it is a TLS client too.
+    private void checkUsages(X509Certificate certificate, String source) throws CertificateException {
+        List<String> usages = certificate.getExtendedKeyUsage();
+        if (usages != null && !usages.contains(ANY_USAGE) && !usages.containsAll(SERVER_AND_CLIENT)) {
+            problem(source + " lacks the key usage serverAuth or clientAuth", "issue it with both");
+        }
+    }
+
+    private void checkName(X509Certificate certificate, String expected, String source) throws CertificateException {
+        List<String> names = new ArrayList<>();
+        Collection<List<?>> entries = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+        for (List<?> entry : entries) {
+            if (DNS_NAME.equals(entry.getFirst())) {
+                names.add(String.valueOf(entry.get(1)).toLowerCase(Locale.ROOT));
+            }
+        }
+        String wildcard = "*" + expected.substring(expected.indexOf('.'));
+        if (!names.contains(expected) && !names.contains(wildcard)) {
+            problem(
+                    source + " has the DNS names " + names + ", but a server of this datacenter needs " + expected,
+                    "issue it for that name, or correct -datacenter");
+        }
+    }
+
+    private void checkSignature(List<X509Certificate> chain, List<X509Certificate> authorities, String source) {
+        Set<TrustAnchor> anchors = new HashSet<>();
+        authorities.forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
+        var target = new X509CertSelector();
+        target.setCertificate(chain.getFirst());
+        try {
+            var parameters = new PKIXBuilderParameters(anchors, target);
+            parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(Date.from(Collections.max(List.of(now, start(chain.getFirst())))));
+            CertPathBuilder.getInstance("PKIX").build(parameters);
+        } catch (GeneralSecurityException e) {
+            problem(
+                    source + " is not signed by a valid authority in CONSUL_TLS_CA",
+                    "give its authority there, and any intermediate certificates behind the servers' own");
+        }
+    }
+
+    private static Instant start(X509Certificate certificate) {
+        return certificate.getNotBefore().toInstant();
+    }
+
+    private static Instant end(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    private void problem(String what, String remedy) {
+        diagnostics.problems().add(new Problem(what, remedy));
+    }
+}

@@ -1,0 +1,31 @@
+package consul.launcher.operator.acl;
+
+import java.util.List;
+
+/// Decides what to write next so that a token exists. Pure. It never changes a token that exists, or a policy that
+/// somebody else manages.
+final class TokenPolicy {
+
+    /// The state of the ACL policy with the token's name for it.
+    enum Rules {
+        MISSING,
+        /// The launcher manages it, and it has other rules than this version's.
+        OUTDATED,
+        /// It has this version's rules, or somebody else manages it.
+        SETTLED
+    }
+
+    enum Write {
+        RULES,
+        TOKEN
+    }
+
+    private TokenPolicy() {}
+
+    static List<Write> decide(boolean tokenExists, Rules rules) {
+        if (tokenExists) {
+            return rules == Rules.OUTDATED ? List.of(Write.RULES) : List.of();
+        }
+        return rules == Rules.SETTLED ? List.of(Write.TOKEN) : List.of(Write.RULES, Write.TOKEN);
+    }
+}

@@ -1,0 +1,117 @@
+package consul.launcher.operator.acl;
+
+import consul.launcher.config.Log;
+import consul.launcher.consul.AclClient;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.operator.acl.TokenPolicy.Rules;
+import consul.launcher.operator.acl.TokenPolicy.Write;
+import consul.launcher.operator.task.Step;
+import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Need;
+import consul.launcher.protocol.Next;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/// Carries out what the [TokenPolicy] decides. Consul refuses a second policy of one name and a second token with one
+/// secret, so two leaders that overlap do no harm: the loser's next step finds the work done.
+public final class TokenTask implements Task {
+
+    /// A new leader refuses ACL requests for some seconds. So these attempts follow each other closely, and in silence.
+    private static final int QUICK_ATTEMPTS = 20;
+
+    private static final Duration QUICK_PAUSE = Duration.ofMillis(500);
+
+    /// A token can vanish again before the launcher has seen it, and then there is no new need.
+    private static final Duration RECHECK_PAUSE = Duration.ofMinutes(1);
+
+    private final ConsulClient agent;
+    private final AclClient acl;
+    private final Log log;
+
+    public TokenTask(ConsulClient agent, Log log) {
+        this.agent = agent;
+        this.acl = new AclClient(agent);
+        this.log = log;
+    }
+
+    @Override
+    public Next run(Step step) {
+        if (agent.hasAclsOff()) {
+            return new Next.Done();
+        }
+        try {
+            provideAll(step.call().earlierCalls() == 0 ? QUICK_ATTEMPTS : 1);
+        } catch (IOException e) {
+            step.warn("tokens", "the ACL tokens can't be created, which is tried again: " + e.getMessage());
+            return new Next.Retry();
+        }
+        return step.need().cause() == Need.Cause.LEADING ? new Next.Done() : new Next.After(RECHECK_PAUSE);
+    }
+
+    private void provideAll(int attempts) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                for (ManagedToken token : ManagedToken.values()) {
+                    provide(token);
+                }
+                return;
+            } catch (IOException e) {
+                if (attempt == attempts) {
+                    throw e;
+                }
+                LockSupport.parkNanos(QUICK_PAUSE.toNanos());
+            }
+        }
+    }
+
+    private void provide(ManagedToken token) throws IOException {
+        Optional<String> secret = agent.security().read(token.variable()).value();
+        if (secret.isEmpty()) {
+            return;
+        }
+        Optional<AclClient.Entry> policy = value(acl.policies()).stream()
+                .filter(entry -> entry.name().equalsIgnoreCase(token.policyName()))
+                .findFirst();
+        boolean exists = value(acl.unknown(List.of(token.variable()))).isEmpty();
+        for (Write write : TokenPolicy.decide(exists, rules(policy, token))) {
+            switch (write) {
+                case RULES -> writeRules(policy, token);
+                case TOKEN -> create(token, secret.get());
+            }
+        }
+    }
+
+    private Rules rules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {
+        if (policy.isEmpty()) {
+            return Rules.MISSING;
+        }
+        boolean isOutdated =
+                policy.get().isManaged() && !value(acl.rules(policy.get())).equals(token.rules());
+        return isOutdated ? Rules.OUTDATED : Rules.SETTLED;
+    }
+
+    private void writeRules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {
+        String id = value(acl.writePolicy(policy.map(AclClient.Entry::id), token.policyName(), token.rules()));
+        log.info("wrote the ACL policy " + token.policyName() + ", id " + id);
+    }
+
+    private void create(ManagedToken token, String secret) throws IOException {
+        String accessor = value(acl.createToken(secret, token.policyName()));
+        log.info("created the token of " + token.variable() + " with the policy " + token.policyName()
+                + ", accessor id " + accessor);
+    }
+
+    private static <T> T value(ApiAnswer<T> answer) throws IOException {
+        if (answer instanceof ApiAnswer.Ok(T value)) {
+            return value;
+        }
+        if (answer instanceof ApiAnswer.Denied) {
+            throw new IOException("the cluster doesn't take CONSUL_ACL_MANAGEMENT_TOKEN as a management token");
+        }
+        throw new IOException(answer.describe());
+    }
+}

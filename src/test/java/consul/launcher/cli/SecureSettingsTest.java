@@ -1,0 +1,191 @@
+package consul.launcher.cli;
+
+import static consul.launcher.testkit.ClusterSecrets.MANAGEMENT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.container.CommandRunner;
+import consul.launcher.container.SetupStep;
+import consul.launcher.launch.LaunchPlan;
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.ServerCertificate;
+import consul.launcher.testkit.Unchecked;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the variables for ACLs and TLS become, and which are refused.
+final class SecureSettingsTest {
+
+    private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
+    private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
+
+    @TempDir
+    Path home;
+
+    private final Map<String, String> variables =
+            new HashMap<>(Map.of("CONSUL_SERVER", "true", "BOOTSTRAP_EXPECT", "1"));
+
+    @BeforeEach
+    void secure() {
+        variables.putAll(ClusterSecrets.tokens());
+        variables.putAll(ServerCertificate.valid().variables());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.8.7,  master,             agent_master,   /verify_incoming_rpc",
+        "1.11.0, initial_management, agent_recovery, /verify_incoming_rpc",
+        "1.12.0, initial_management, agent_recovery, /tls/internal_rpc/verify_incoming",
+        "2.0.0,  initial_management, agent_recovery, /tls/internal_rpc/verify_incoming"
+    })
+    void writesTheKeysOfConsulsVersion(String version, String management, String recovery, String verify)
+            throws IOException {
+        JsonNode config = written(version);
+        JsonNode tokens = config.at("/acl/tokens");
+        assertEquals("deny", config.at("/acl/default_policy").asText());
+        assertEquals(variables.get(MANAGEMENT), tokens.get(management).asText());
+        assertNotEquals(tokens.get("agent").asText(), tokens.get(recovery).asText());
+        assertFalse(tokens.has("default"));
+        assertTrue(config.at(verify).booleanValue());
+    }
+
+    @Test
+    void keepsTheServersSecretsFromAClient() throws IOException {
+        variables.put("CONSUL_SERVER", "false");
+        variables.put(DEFAULT, "0123456789abcdef0123456789abcdef");
+        plan().says(MANAGEMENT, "only for servers").says("CONSUL_TLS_KEY", "only for servers");
+        JsonNode config = written("2.0.0");
+        assertEquals(
+                "01234567-89ab-cdef-0123-456789abcdef",
+                config.at("/acl/tokens/default").asText());
+        assertTrue(config.at("/auto_encrypt/tls").booleanValue());
+        assertFalse(config.toString().contains(variables.get(MANAGEMENT)));
+        assertEquals(List.of(home.resolve("launcher-tls/ca.pem")), Unchecked.list(home.resolve("launcher-tls")));
+    }
+
+    @Test
+    void passesTokensUnchangedAndRemovesCertificatesWithoutTheSecureVariables() throws IOException {
+        written("2.0.0");
+        variables.keySet().removeIf(name -> name.equals(MANAGEMENT) || name.startsWith("CONSUL_TLS"));
+        variables.put(AGENT, "any text");
+        String expected =
+                "{\"acl\":{\"tokens\":{\"agent\":\"any text\",\"default\":\"" + variables.get(DEFAULT) + "\"}}}";
+        assertEquals(expected, written("2.0.0").toString());
+        assertEquals(List.of(), Unchecked.list(home.resolve("launcher-tls")));
+    }
+
+    @Test
+    void leavesOutWhatTheUserSetsUnderAnyName() throws IOException {
+        Files.writeString(home.resolve("a.hcl"), "verify_incoming = false\nacl { default_policy = \"allow\" }");
+        JsonNode config = written("2.0.0");
+        assertFalse(config.at("/tls/internal_rpc").has("verify_incoming"));
+        assertFalse(config.get("acl").has("default_policy"));
+        assertTrue(config.at("/acl/enabled").booleanValue());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\\n", "\\r\\n", "\r\n", " ", "\n    "})
+    void readsPemTextWhateverBecameOfItsLineBreaks(String lineBreak) {
+        List<Object> clean = plan().ofFiles();
+        variables.replaceAll((_, text) -> text.replace("\n", lineBreak));
+        assertEquals(clean, plan().starts().ofFiles());
+    }
+
+    @Test
+    void readsPemTextInBase64() {
+        List<Object> clean = plan().ofFiles();
+        variables.compute(
+                "CONSUL_TLS_CA",
+                (_, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(clean, plan().starts().ofFiles());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONSUL_ACL_MANAGEMENT_TOKEN, hunter2, neither a UUID",
+        "CONSUL_ACL_AGENT_TOKEN, 0123456789abcdef, neither a UUID",
+        "CONSUL_ACL_DEFAULT_TOKEN, 00000000-0000-0000-0000-000000000002, keeps for itself",
+        "CONSUL_TLS_KEY, /run/secrets/key.pem, _FILE",
+        "CONSUL_TLS_CA, -----BEGIN CERTIFICATE----- MIIB, cut off",
+        "CONSUL_TLS_CERT, {\"cert\": 1}, JSON"
+    })
+    void refusesAMalformedSecretWithoutShowingIt(String variable, String value, String cause) {
+        variables.put(variable, value);
+        assertFalse(
+                plan().isRefused().says(variable, cause).messages().toString().contains(value));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONSUL_ACL_POLICY, denied", "CONSUL_TLS_VERIFY, true", "CONSUL_TLS_KEY, ''", "CONSUL_TLS_CA, ''"})
+    void neverStartsLessSecureThanWasMeant(String variable, String value) {
+        variables.put(variable, value);
+        plan().isRefused().says(variable);
+    }
+
+    @ParameterizedTest
+    @CsvSource({AGENT + "," + MANAGEMENT, DEFAULT + "," + MANAGEMENT, DEFAULT + "," + AGENT})
+    void refusesOneTokenInTwoVariables(String weaker, String stronger) {
+        variables.put(weaker, Objects.requireNonNull(variables.get(stronger)).replace("-", ""));
+        plan().isRefused().says(weaker, "is the same as " + stronger);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONSUL_TLS_KEY, key of another certificate", "CONSUL_TLS_CA, not signed"})
+    void refusesAPartOfAnotherCertificate(String variable, String cause) {
+        variables.put(variable, ServerCertificate.valid().variables().get(variable));
+        plan().isRefused().says(variable, cause);
+    }
+
+    @Test
+    void refusesTheCertificateOfAnotherDatacenter() {
+        variables.put("CONSUL_LOCAL_CONFIG", "{\"datacenter\": \"West\"}");
+        plan().isRefused().says("CONSUL_TLS_CERT", "server.dc1.consul", "server.west.consul");
+        variables.putAll(
+                ServerCertificate.of("*.west.consul", Duration.ofDays(99)).variables());
+        plan().starts();
+    }
+
+    @Test
+    void warnsThirtyDaysBeforeTheExpiryAndRefusesAfterIt() {
+        assertFalse(expiringIn(31).starts().messages().toString().contains("expire"));
+        expiringIn(29).starts().says("CONSUL_TLS_CERT expires at 1970-01-30");
+        expiringIn(-1).isRefused().says("CONSUL_TLS_CERT expired");
+    }
+
+    private PlannedAgent expiringIn(int days) {
+        variables.putAll(
+                ServerCertificate.of("server.dc1.consul", Duration.ofDays(days)).variables());
+        return plan();
+    }
+
+    private PlannedAgent plan() {
+        return PlannedAgent.of(home, variables);
+    }
+
+    private JsonNode written(String version) throws IOException {
+        LaunchPlan plan = (LaunchPlan)
+                PlannedAgent.of(home, variables, "Consul v" + version).starts().result();
+        for (SetupStep step : plan.steps()) {
+            step.change().make(CommandRunner.real());
+        }
+        return new ObjectMapper().readTree(home.resolve("launcher-secrets.json").toFile());
+    }
+}

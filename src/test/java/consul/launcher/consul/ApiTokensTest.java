@@ -1,0 +1,44 @@
+package consul.launcher.consul;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Environment;
+import consul.launcher.config.SecuritySettings;
+import consul.launcher.testkit.ClusterSecrets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+final class ApiTokensTest {
+
+    private final Map<String, String> variables = new HashMap<>(ClusterSecrets.tokens());
+    private final String management = Objects.requireNonNull(variables.get(ClusterSecrets.MANAGEMENT));
+    private final String agent = Objects.requireNonNull(variables.get("CONSUL_ACL_AGENT_TOKEN"));
+
+    @Test
+    void sendsTheManagementTokenOnlyToTheOwnAgent() {
+        assertEquals(List.of(management, agent), tokens("/v1/snapshot", false));
+        assertEquals(List.of(agent), tokens("/v1/snapshot", true));
+    }
+
+    @Test
+    void triesTheRecoveryTokenFirstWhereNoLeaderIsNeeded() {
+        String recovery =
+                new SecuritySettings(new Environment(variables)).recoveryToken().orElseThrow();
+        assertEquals(List.of(recovery, agent), tokens("/v1/agent/self", true));
+    }
+
+    @Test
+    void leavesTheAgentsTokenAloneWhereNoVariableTurnsAclsOn() {
+        variables.remove(ClusterSecrets.MANAGEMENT);
+        assertEquals(List.of(ApiTokens.NONE), tokens("/v1/agent/self", false));
+    }
+
+    private List<String> tokens(String path, boolean isOtherHost) {
+        ApiRequest request = ApiRequest.get(path).needing(AclRule.AGENT_READ);
+        return ApiTokens.of(ConsulApiSettings.from(new Environment(variables))).forRequest(request, isOtherHost);
+    }
+}

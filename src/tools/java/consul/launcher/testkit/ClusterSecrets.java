@@ -1,0 +1,58 @@
+package consul.launcher.testkit;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/// New secrets for a cluster with ACLs, TLS and a gossip key, as the variables of its agents.
+public final class ClusterSecrets {
+
+    public static final String MANAGEMENT = "CONSUL_ACL_MANAGEMENT_TOKEN";
+
+    /// What a client never gets.
+    public static final Set<String> SERVERS_ONLY =
+            Set.of(MANAGEMENT, "CONSUL_TLS_CERT", "CONSUL_TLS_KEY", "CONSUL_TLS_VERIFY");
+
+    private ClusterSecrets() {}
+
+    /// The variables of a server.
+    public static Map<String, String> all(LocalCluster cluster) {
+        Map<String, String> variables = new TreeMap<>(tokens());
+        variables.putAll(certificates(cluster));
+        variables.put("CONSUL_ACL_POLICY", "deny");
+        variables.put("CONSUL_ENCRYPT", hexDigits());
+        return variables;
+    }
+
+    /// One of them is without hyphens, as Secrets Manager generates it.
+    public static Map<String, String> tokens() {
+        return Map.of(
+                MANAGEMENT,
+                UUID.randomUUID().toString(),
+                "CONSUL_ACL_AGENT_TOKEN",
+                UUID.randomUUID().toString(),
+                "CONSUL_ACL_DEFAULT_TOKEN",
+                hexDigits());
+    }
+
+    /// A new authority, and the servers' certificate from it.
+    public static Map<String, String> certificates(LocalCluster cluster) {
+        Path directory = cluster.share("tls-" + UUID.randomUUID());
+        cluster.consul().command("tls", "ca", "create").in(directory).run().exits(0);
+        cluster.consul()
+                .command("tls", "cert", "create", "-server")
+                .in(directory)
+                .run()
+                .exits(0);
+        return Map.of(
+                "CONSUL_TLS_CA", Unchecked.read(directory.resolve("consul-agent-ca.pem")),
+                "CONSUL_TLS_CERT", Unchecked.read(directory.resolve("dc1-server-consul-0.pem")),
+                "CONSUL_TLS_KEY", Unchecked.read(directory.resolve("dc1-server-consul-0-key.pem")));
+    }
+
+    private static String hexDigits() {
+        return UUID.randomUUID().toString().replace("-", "");
+    }
+}

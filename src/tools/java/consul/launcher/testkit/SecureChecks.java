@@ -1,0 +1,151 @@
+package consul.launcher.testkit;
+
+import static consul.launcher.testkit.Unchecked.io;
+
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// What must hold of a running cluster with ACLs and TLS. A check that fails throws an AssertionError.
+public record SecureChecks(LocalCluster cluster, String managementToken) {
+
+    private static final int OK = 200;
+    private static final int FORBIDDEN = 403;
+
+    /// Id 1, no flags, one question.
+    private static final byte[] DNS_HEADER = {0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0};
+
+    /// The end of the name, type A, class IN.
+    private static final byte[] DNS_TYPE_A = {0, 0, 1, 0, 1};
+
+    /// The bytes of an answer's compressed name, type, class, lifetime and length.
+    private static final int DNS_ANSWER_HEAD = 12;
+
+    /// @param freeAddress for a server with a foreign certificate
+    public void runAll(String freeAddress) {
+        cluster.useToken(managementToken);
+        cluster.awaitFormed();
+        applicationRegistersAndResolves();
+        requestsWithoutTokenAreRefused();
+        LocalAgent server = first(LocalAgent.Role.SERVER);
+        LocalCluster.until("the server to be ready", server::isReady);
+        cluster.ask(server, "snapshot", "save").exits(0);
+        noSecretIsShown();
+        foreignServerGetsNoVote(freeAddress);
+    }
+
+    public void requestsWithoutTokenAreRefused() {
+        for (LocalAgent agent : cluster.running()) {
+            requireRefused(agent, "/v1/kv/without-a-token", "value");
+            requireRefused(agent, "/v1/agent/maintenance?enable=false", "");
+        }
+        requireRefused(first(LocalAgent.Role.SERVER), "/v1/agent/service/register", "{\"Name\": \"web\"}");
+    }
+
+    private static void requireRefused(LocalAgent agent, String path, String body) {
+        int status = agent.as("").put(path, body);
+        require(status == FORBIDDEN, agent + " answers " + path + " without a token with " + status);
+    }
+
+    /// Registers a service at the client without a token, and looks it up by DNS.
+    public void applicationRegistersAndResolves() {
+        LocalAgent client = first(LocalAgent.Role.CLIENT).as("");
+        String name = "web-" + System.nanoTime();
+        String service = "{\"Name\": \"" + name + "\", \"Port\": 80}";
+        LocalCluster.until("an application to register", () -> client.put("/v1/agent/service/register", service) == OK);
+        String address = client.spec().address();
+        LocalCluster.until("DNS to answer", () -> address.equals(resolve(name + ".service.consul", address)));
+    }
+
+    /// Asks for an A record (RFC 1035, section 4.1). The first answer follows the question, and ends with its address.
+    private static String resolve(String name, String agent) throws IOException {
+        ByteBuffer message = ByteBuffer.allocate(512).put(DNS_HEADER);
+        for (String label : name.split("[.]")) {
+            message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
+        }
+        message.put(DNS_TYPE_A);
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.setSoTimeout(2000);
+            socket.send(new DatagramPacket(message.array(), message.position(), InetAddress.ofLiteral(agent), 8600));
+            socket.receive(new DatagramPacket(message.array(), message.capacity()));
+        }
+        byte[] address = new byte[4];
+        message.get(message.position() + DNS_ANSWER_HEAD, address);
+        return InetAddress.getByAddress(address).getHostAddress();
+    }
+
+    /// Looks at each agent's log, plan and arguments, and at the files in its configuration that others can read.
+    public void noSecretIsShown() {
+        Map<String, String> secrets =
+                new TreeMap<>(first(LocalAgent.Role.SERVER).environment());
+        secrets.keySet().removeIf(name -> !name.matches("CONSUL_(ACL_.*_TOKEN|ENCRYPT|TLS_KEY)"));
+        for (LocalAgent agent : cluster.running()) {
+            String shown = shownBy(agent).replace("-", "");
+            secrets.forEach((name, value) -> {
+                String part = value.lines()
+                        .filter(line -> !line.startsWith("-----"))
+                        .findFirst()
+                        .orElseThrow();
+                require(!shown.contains(part.replace("-", "")), agent + " shows " + name);
+            });
+        }
+    }
+
+    private String shownBy(LocalAgent agent) {
+        StringBuilder shown = new StringBuilder(agent.log());
+        shown.append(cluster.ask(agent, "plan", "agent").exits(0));
+        agent.processes("consul").forEach(process -> shown.append(process.info()));
+        for (Path file :
+                Unchecked.tree(Path.of(String.valueOf(agent.environment().get("CONSUL_CONFIG_DIR"))))) {
+            String mode = PosixFilePermissions.toString(io(() -> Files.getPosixFilePermissions(file)));
+            if (Files.isRegularFile(file) && !mode.endsWith("------")) {
+                shown.append(Unchecked.read(file));
+            }
+        }
+        return shown.toString();
+    }
+
+    /// Starts a server that has every secret but the right certificate. Only a server that follows the leader is
+    /// ever promoted.
+    private void foreignServerGetsNoVote(String address) {
+        LocalAgent server = first(LocalAgent.Role.SERVER);
+        Map<String, String> variables = new TreeMap<>(server.environment());
+        variables.keySet().removeIf(name -> !name.matches("CONSUL_(ACL_.*|TLS_.*|ENCRYPT)"));
+        variables.putAll(ClusterSecrets.certificates(cluster));
+        LocalAgent foreign = cluster.start(LocalAgent.Spec.server("i-0ff00000000000001", address), variables);
+        server.awaitStatus(foreign.spec().id(), "alive");
+        Pattern refusal = Pattern.compile(Pattern.quote(address + ":8300") + ".*(x509|certificate)");
+        LocalCluster.until(
+                "a server to refuse the foreign certificate",
+                () -> cluster.running().stream()
+                        .anyMatch(agent -> !agent.equals(foreign)
+                                && refusal.matcher(agent.log()).find()));
+        String raft = server.get("/v1/operator/raft/configuration").orElseThrow();
+        Pattern voter = Pattern.compile(Pattern.quote(address + ":8300") + "[^}]*\"Voter\":true");
+        require(!voter.matcher(raft).find(), "the foreign server is a voter: " + raft);
+        require(foreign.leader().isEmpty(), "the foreign server follows the leader");
+        foreign.kill();
+    }
+
+    private LocalAgent first(LocalAgent.Role role) {
+        return cluster.running().stream()
+                .filter(agent -> agent.spec().role() == role)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new AssertionError(otherwise);
+        }
+    }
+}
