@@ -2,9 +2,11 @@ package consul.launcher.demo;
 
 import static consul.launcher.testkit.Unchecked.io;
 
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.SecureChecks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,14 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The program behind `bin/demo`, a cluster whose servers are replaced as by an autoscaling group: `Main LAUNCHER
-/// CONSUL DIRECTORY [--advise | --check]`. It ends with TERM; a terminal's INT would reach the agents too, so
-/// `bin/demo` turns that into TERM.
+/// CONSUL DIRECTORY [--secure] [--advise] [--check]`. It ends with TERM; a terminal's INT would reach the agents too,
+/// so `bin/demo` turns that into TERM.
 public final class Main {
 
     private static final int SERVERS = 3;
@@ -50,6 +53,9 @@ public final class Main {
     /// `auto`, or `advise`, with which a person recovers the cluster.
     private final String recovery;
 
+    /// The variables for ACLs, TLS and the gossip key; empty without `--secure`.
+    private final Map<String, String> secrets = new TreeMap<>();
+
     private final List<LocalAgent> servers = new ArrayList<>();
     private final Instant start = Instant.now();
     private int next = FIRST;
@@ -67,15 +73,18 @@ public final class Main {
     public static void main(String[] args) {
         RealConsul consul = new RealConsul(Path.of(args[1]));
         Path directory = Path.of(args[2]);
-        String option = args.length > 3 ? args[3] : "";
+        List<String> options = List.of(args).subList(3, args.length);
         Main demo = new Main(
                 new LocalCluster(Path.of(args[0]), consul, directory, addresses(FIRST, FIRST + SERVERS - 1)),
                 directory,
-                option.equals("--advise") ? "advise" : "auto");
+                options.contains("--advise") ? "advise" : "auto");
         Runtime.getRuntime().addShutdownHook(new Thread(demo::stop));
         try {
+            if (options.contains("--secure")) {
+                demo.makeSecrets();
+            }
             demo.form();
-            if (option.equals("--check")) {
+            if (options.contains("--check")) {
                 demo.check();
             } else {
                 demo.explain();
@@ -114,6 +123,17 @@ public final class Main {
                 .toList();
     }
 
+    private void makeSecrets() {
+        secrets.putAll(ClusterSecrets.all(cluster));
+        cluster.useToken(managementToken());
+        event("made three tokens, a certificate and a gossip key, which the agents get as variables");
+    }
+
+    /// Empty text without `--secure`.
+    private String managementToken() {
+        return secrets.getOrDefault(ClusterSecrets.MANAGEMENT, "");
+    }
+
     private void form() {
         event("the launcher is built, and a stand-in for EC2 runs");
         for (int i = 0; i < SERVERS; i++) {
@@ -133,6 +153,10 @@ public final class Main {
 
     private void check() {
         new Checks(cluster, servers.getFirst()).run();
+        if (!secrets.isEmpty()) {
+            new SecureChecks(cluster, managementToken()).runAll("127.0.0." + (LAST + 1));
+            System.out.println("      ok  applications register and resolve, and strangers are refused");
+        }
         checksPassed = true;
     }
 
@@ -175,6 +199,10 @@ public final class Main {
                 "1m",
                 "CONSUL_SNAPSHOT_RESTORE",
                 recovery));
+        variables.putAll(secrets);
+        if (spec.role() == LocalAgent.Role.CLIENT) {
+            variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        }
         LocalAgent agent = cluster.start(spec, variables);
         writeShell(agent);
         return agent;
@@ -207,7 +235,11 @@ public final class Main {
         System.out.println();
         System.out.println(bold("A Consul cluster to look at"));
         row("Web UI", "http://" + first + ":8500/ui");
-        row("Members", exec + " consul members");
+        if (secrets.isEmpty()) {
+            row("Members", exec + " consul members");
+        } else {
+            suggestSecureCommands(exec);
+        }
         row("Flags and origins", exec + " consul-launcher plan agent");
         row("Logs", directory + "/*.log");
         System.out.println();
@@ -219,6 +251,14 @@ public final class Main {
             row("Recover by hand", exec + " consul-launcher recovery plan, then apply HASH");
         }
         System.out.println();
+    }
+
+    private void suggestSecureCommands(String onServer) {
+        String onClient = directory.resolve(CLIENT).toString();
+        row("Log in with", managementToken());
+        row("Members", onServer + " consul members -token=" + managementToken());
+        row("Is refused", onClient + " consul kv put hello world");
+        row("Needs no token", onClient + " consul services register -name=web -port=80");
     }
 
     /// With the numbers of the processes that run now; the oldest server, whose UI is open, is spared.

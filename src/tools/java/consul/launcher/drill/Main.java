@@ -34,6 +34,7 @@ public final class Main {
             switch (argument) {
                 case "--all" -> scenarios.addAll(Scenario.losses());
                 case "--faults" -> scenarios.addAll(Scenario.faults());
+                case "--secure" -> scenarios.addAll(Scenario.secure());
                 case "--defaults" -> defaults = true;
                 case "--check" -> check = true;
                 case "--without" -> hooks = false;
@@ -100,8 +101,9 @@ public final class Main {
 
     private static Scenario usage() {
         System.err.println(
-                "usage: bin/drill [--all | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
+                "usage: bin/drill [--all | --secure | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
         System.err.println("  --all       the scenarios in which instances are lost or replaced");
+        System.err.println("  --secure    those of them with ACLs and TLS");
         System.err.println("  --faults    those in which the operator or the launcher fails, from recovery-kill on");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");

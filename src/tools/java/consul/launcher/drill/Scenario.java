@@ -51,6 +51,12 @@ enum Scenario {
     TORN_SNAPSHOT("the same, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
     SHARED_STORE("a second cluster has the same store: neither gets the snapshots of the lost one"),
+    SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
+    SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
+    SECURE_MAJORITY("with ACLs and TLS, 2 of 3 servers are terminated and replaced"),
+    SECURE_RESTORED("with ACLs and TLS, all servers are lost, and the new ones have other tokens than the snapshot"),
+    SECURE_RUNNING("a running cluster gets ACLs, TLS and a gossip key by three deployments"),
+    SECURE_ROTATION("its tokens, certificate, authority and gossip key are replaced"),
     RECOVERY_KILL("the operator is killed at each step of a recovery"),
     RECOVERY_HANG_1("the operator is frozen at each step of a recovery, up to the last copy"),
     RECOVERY_HANG_2("the operator is frozen at each later step of a recovery"),
@@ -77,6 +83,11 @@ enum Scenario {
         return EnumSet.range(RECOVERY_KILL, BACKOFF);
     }
 
+    /// Those of `--secure`, which `--all` includes.
+    static Set<Scenario> secure() {
+        return EnumSet.range(SECURE, SECURE_ROTATION);
+    }
+
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -95,7 +106,7 @@ enum Scenario {
 
     /// Whether an autoscaling group with lifecycle hooks replaces the servers.
     boolean isReplacement() {
-        return compareTo(REFRESH) >= 0 && compareTo(LIFETIME) <= 0;
+        return this == SECURE_REFRESH || EnumSet.range(REFRESH, LIFETIME).contains(this);
     }
 
     /// Whether it measures how long writes stop, which needs Consul's default timing.
@@ -115,6 +126,10 @@ enum Scenario {
     void play(Stage stage) {
         if (faults().contains(this)) {
             playFaults(stage);
+            return;
+        }
+        if (secure().contains(this)) {
+            new SecureDrill(stage).play(this);
             return;
         }
         if (compareTo(LIFETIME) > 0) {
@@ -186,7 +201,7 @@ enum Scenario {
         requireUntouched(stage);
     }
 
-    private static void majority(Stage stage) {
+    static void majority(Stage stage) {
         LocalAgent survivor = stage.servers().getFirst();
         recovered(stage, survivor, loseOthers(stage, survivor));
         Stage.require(stage.applied() == 1, "one plan was applied");
@@ -326,9 +341,7 @@ enum Scenario {
     }
 
     private static void clients(Stage stage) {
-        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000041", stage.address(41));
-        stage.cluster().ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=client");
-        LocalAgent client = stage.start(spec);
+        LocalAgent client = stage.launchClient();
         stage.awaitLeader(client);
         stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
         stage.awaitNoLeader(client);

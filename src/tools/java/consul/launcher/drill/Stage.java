@@ -3,6 +3,7 @@ package consul.launcher.drill;
 import static consul.launcher.testkit.Unchecked.io;
 import static consul.launcher.testkit.Unchecked.read;
 
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
@@ -199,6 +200,13 @@ final class Stage implements AutoCloseable {
         return agent;
     }
 
+    /// Launches an instance without the servers' tag, and starts a client on it.
+    LocalAgent launchClient() {
+        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000041", address(41));
+        cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=client");
+        return start(spec);
+    }
+
     /// Starts an agent with everything that the recovery needs.
     LocalAgent start(LocalAgent.Spec spec) {
         return start(spec, FIRST, LAST);
@@ -232,6 +240,9 @@ final class Stage implements AutoCloseable {
                 "CONSUL_QUORUM_RECOVERY_CONFIRM", defaults ? "60s" : "10s"));
         all.putAll(scenario.variables());
         all.putAll(variables);
+        if (spec.role() == LocalAgent.Role.CLIENT) {
+            all.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        }
         if (scriptNames.isEmpty()) {
             return cluster.start(spec, all);
         }

@@ -1,0 +1,231 @@
+package consul.launcher.drill;
+
+import static consul.launcher.testkit.ClusterSecrets.MANAGEMENT;
+
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.DocPage;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.SecureChecks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Three servers and a client with ACLs and TLS from variables. The deployments are those of docs/acl.md.
+final class SecureDrill {
+
+    private static final Duration LONGEST_WAIT_FOR_TOKENS = Duration.ofSeconds(10);
+    private static final DocPage PAGE = new DocPage(Path.of("docs/acl.md"));
+    private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
+    private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
+    private static final String AUTHORITY = "CONSUL_TLS_CA";
+
+    private final Stage stage;
+    private final LocalCluster cluster;
+    private final Map<String, String> secrets = new TreeMap<>();
+
+    SecureDrill(Stage stage) {
+        this.stage = stage;
+        this.cluster = stage.cluster();
+    }
+
+    void play(Scenario scenario) {
+        if (scenario == Scenario.SECURE_RUNNING) {
+            secureRunningCluster();
+            return;
+        }
+        use(ClusterSecrets.all(cluster));
+        cluster.useToken(secret(MANAGEMENT));
+        stage.set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
+        stage.set("CONSUL_SNAPSHOT_RESTORE", "auto");
+        if (scenario == Scenario.SECURE) {
+            newCluster();
+            return;
+        }
+        stage.form(3);
+        stage.launchClient();
+        checks().applicationRegistersAndResolves();
+        switch (scenario) {
+            case SECURE_REFRESH -> new Replacement(stage).replace(stage.servers(), 1, Replacement.Order.TERMINATE);
+            case SECURE_MAJORITY -> Scenario.majority(stage);
+            case SECURE_RESTORED -> restore();
+            case SECURE_ROTATION -> rotate();
+            default -> throw new IllegalStateException(scenario.label());
+        }
+        checkApplications();
+    }
+
+    private void newCluster() {
+        stage.endWrites();
+        stage.launchClient();
+        LocalAgent server = launchServers();
+        stage.awaitLeader(server);
+        Instant leader = Instant.now();
+        awaitTokens(server);
+        stage.figure(
+                "usable tokens after the first leader",
+                Duration.between(leader, Instant.now()),
+                LONGEST_WAIT_FOR_TOKENS);
+        checks().runAll(stage.address(42));
+    }
+
+    private void restore() {
+        stage.endWrites();
+        cluster.ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
+        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        use(ClusterSecrets.tokens());
+        cluster.useToken(secret(MANAGEMENT));
+        LocalAgent server = launchServers();
+        stage.awaitAnyLog("launcher: restored ");
+        Instant restored = Instant.now();
+        awaitTokens(server);
+        stage.figure("new tokens after the restore", restored, Instant.now());
+        requireNoLoss();
+    }
+
+    private void secureRunningCluster() {
+        stage.form(3);
+        stage.launchClient();
+        use(ClusterSecrets.all(cluster));
+
+        stage.set("CONSUL_ACL_POLICY", "allow");
+        stage.set("CONSUL_TLS_VERIFY", "none");
+        stage.configure("\"encrypt_verify_incoming\": false, \"encrypt_verify_outgoing\": false");
+        deployServers();
+        stage.set(AUTHORITY, "");
+        deployClient();
+
+        cluster.useToken(secret(MANAGEMENT));
+        stage.set(AUTHORITY, secret(AUTHORITY));
+        stage.set("CONSUL_TLS_VERIFY", "outgoing");
+        stage.configure("\"encrypt_verify_incoming\": false");
+        deployServers();
+        deployClient();
+
+        stage.set("CONSUL_ACL_POLICY", "deny");
+        stage.set("CONSUL_TLS_VERIFY", "all");
+        stage.configure("\"encrypt_verify_incoming\": true");
+        deployServers();
+        deployClient();
+
+        checkApplications();
+        requireNoLoss();
+    }
+
+    /// The new tokens come with the first of the authority's three deployments.
+    private void rotate() {
+        List<String> oldTokens = List.of(token(AGENT), token(DEFAULT), token(MANAGEMENT));
+        Map<String, String> next = ClusterSecrets.certificates(cluster);
+        String bothAuthorities = secret(AUTHORITY) + next.get(AUTHORITY);
+
+        use(ClusterSecrets.tokens());
+        stage.set(AUTHORITY, bothAuthorities);
+        deployServers();
+        deployClient();
+        cluster.useToken(secret(MANAGEMENT));
+        for (String old : oldTokens) {
+            runCommands("A token", old);
+        }
+
+        use(next);
+        stage.set(AUTHORITY, bothAuthorities);
+        deployServers();
+
+        String gossipKey = runCommands("The gossip key", secret("CONSUL_ENCRYPT"))
+                .lines()
+                .toList()
+                .getLast();
+        stage.set("CONSUL_ENCRYPT", gossipKey);
+        use(next);
+        deployServers();
+        deployClient();
+
+        LocalAgent server = stage.servers().getFirst();
+        Stage.require(oldTokens.stream().noneMatch(old -> knows(server, old)), "the old tokens are gone");
+        String keyring = server.get("/v1/operator/keyring").orElseThrow();
+        Stage.require(!keyring.contains(secret("CONSUL_ENCRYPT")), "the old gossip key is gone");
+        requireNoLoss();
+    }
+
+    private String runCommands(String heading, String old) {
+        return PAGE.commands(heading)
+                .with("OLD", old)
+                .with("CONSUL_HTTP_ADDR", stage.servers().getFirst().spec().address() + ":8500")
+                .with("CONSUL_HTTP_TOKEN", secret(MANAGEMENT))
+                .before(cluster.consul().binary().resolveSibling(""))
+                .run()
+                .exits(0)
+                .stdout();
+    }
+
+    /// As ECS does it: the next server is stopped when the last one's health check passes.
+    private void deployServers() {
+        for (LocalAgent server : stage.servers()) {
+            server.stop();
+            LocalAgent again = stage.restart(server);
+            stage.until(again + " to be ready", again::isReady);
+            String key = "/v1/kv/deployed/" + System.nanoTime();
+            stage.until("a write through " + again, () -> again.put(key, "value") == 200);
+        }
+        awaitTokens(stage.servers().getFirst());
+        stage.awaitVoters(stage.servers().getFirst(), 3);
+        checks().applicationRegistersAndResolves();
+    }
+
+    private void deployClient() {
+        for (LocalAgent agent : cluster.running()) {
+            if (agent.spec().role() == LocalAgent.Role.CLIENT) {
+                agent.stop();
+                stage.note("started again " + stage.start(agent.spec()));
+            }
+        }
+        checks().applicationRegistersAndResolves();
+    }
+
+    private LocalAgent launchServers() {
+        stage.launch();
+        stage.launch();
+        return stage.launch();
+    }
+
+    private void awaitTokens(LocalAgent server) {
+        stage.until("the tokens", () -> knows(server, token(AGENT)) && knows(server, token(DEFAULT)));
+        stage.note("the cluster knows the agent's and the default token");
+    }
+
+    private static boolean knows(LocalAgent server, String token) {
+        return server.as(token).get("/v1/acl/token/self").isPresent();
+    }
+
+    private void checkApplications() {
+        checks().applicationRegistersAndResolves();
+        checks().requestsWithoutTokenAreRefused();
+        stage.note("an application registers at the client, and a write without a token is refused");
+    }
+
+    private void requireNoLoss() {
+        Stage.require(stage.lost() == 0, "no acknowledged write is lost");
+    }
+
+    private void use(Map<String, String> variables) {
+        secrets.putAll(variables);
+        variables.forEach(stage::set);
+    }
+
+    private String secret(String variable) {
+        return Objects.requireNonNull(secrets.get(variable));
+    }
+
+    /// A token as Consul knows it, with hyphens.
+    private String token(String variable) {
+        return secret(variable).replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})", "$1-$2-$3-$4-");
+    }
+
+    private SecureChecks checks() {
+        return new SecureChecks(cluster, secret(MANAGEMENT));
+    }
+}
