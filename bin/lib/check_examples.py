@@ -3,13 +3,15 @@ pages against botocore's models.
 
 Arguments: the specification, a directory or, with "pages" as the third one, pages in its place. With "commands" it prints,
 as JSON, what each container that runs the launcher is started with, instead of checking. With "documentation" it prints, as
-JSON, what AWS's models say of shapes and members such as ecs.HealthCheck.retries.
+JSON, what AWS's models say of shapes and members such as ecs.HealthCheck.retries. With "resources" it prints, as JSON, what
+a template creates with the parameters NAME=VALUE that follow.
 """
 
 import contextlib
 import difflib
 import fnmatch
 import functools
+import itertools
 import json
 import math
 import re
@@ -20,6 +22,7 @@ import botocore.session
 import botocore.validate
 from botocore import xform_name
 from example_files import Unreadable, files_in, load
+from template_values import resources
 
 REQUESTS = {
     "-task.json": ("ecs", "RegisterTaskDefinition"),
@@ -30,6 +33,8 @@ REQUESTS = {
     "-ingress.json": ("ec2", "AuthorizeSecurityGroupIngress"),
 }
 TEMPLATES = (".yaml", ".yml")
+# The parameters that turn on all that cluster.yaml leaves off by default.
+SECURE = {"Acl": "deny", "Tls": "all"}
 # Actions of policies that are no operations of the API.
 NO_OPERATIONS = {"s3": ["ListBucket"]}
 PRIMITIVES = {
@@ -155,6 +160,8 @@ def template(specification, file):
     references(content["Resources"], names, file.name)
     references(content.get("Outputs", {}), names, file.name)
     for name, resource in content["Resources"].items():
+        if "Condition" in resource and resource["Condition"] not in content.get("Conditions", {}):
+            mistakes.append(f"{file.name}: there is no condition {resource['Condition']}")
         kind = resource["Type"]
         if kind not in specification["ResourceTypes"]:
             mistakes.append(f"{file.name}: {name} has the unknown type {kind}")
@@ -188,6 +195,8 @@ def fields(specification, kind, value, model, where):
 
 def typed(specification, kind, value, described, where):
     if is_function(value):
+        for branch in value.get("Fn::If", [])[1:]:
+            typed(specification, kind, branch, described, where)
         return
     if "PrimitiveType" in described:
         expected = PRIMITIVES[described["PrimitiveType"]]
@@ -225,27 +234,12 @@ def as_request(value):
     return value
 
 
-def resolved(value, parameters):
-    """What a template's value will be, as far as it can be told."""
-    if isinstance(value, list):
-        return [resolved(member, parameters) for member in value]
-    if isinstance(value, dict) and "Ref" in value:
-        return parameters.get(value["Ref"], value["Ref"])
-    if isinstance(value, dict) and "Fn::If" in value:
-        return resolved(value["Fn::If"][2], parameters)
-    if isinstance(value, dict) and not is_function(value):
-        return {name: resolved(member, parameters) for name, member in value.items()}
-    return value
-
-
 def choices(parameters):
-    """The parameters' defaults, once for each number of servers that may be chosen."""
-    defaults = {name: described["Default"] for name, described in parameters.items() if "Default" in described}
-    defaults["Image"] = "consul-launcher"
-    return [{**defaults, "Servers": servers} for servers in parameters.get("Servers", {}).get("AllowedValues", [0])]
+    """Parameters for each number of servers that may be chosen."""
+    return [{"Image": "consul-launcher", "Servers": servers} for servers in parameters.get("Servers", {}).get("AllowedValues", [0])]
 
 
-def declared(directory):
+def declared(directory, set_ups=({},)):
     """Groups of what belongs together: task definitions by family, services, tags that autoscaling groups give instances."""
     files = files_in(directory)
     families = {}
@@ -261,12 +255,12 @@ def declared(directory):
     for file in files:
         if file.suffix in TEMPLATES:
             content = load(file)
-            for parameters in choices(content.get("Parameters", {})):
+            for parameters, set_up in itertools.product(choices(content.get("Parameters", {})), set_ups):
                 families, services, tags = {}, [], []
-                for name, resource in content["Resources"].items():
+                for name, resource in resources(content, parameters | set_up).items():
                     if "Properties" not in resource:
                         continue
-                    properties = resolved(as_request(resource["Properties"]), parameters)
+                    properties = as_request(resource["Properties"])
                     if resource["Type"] == "AWS::ECS::TaskDefinition":
                         families[name] = (f"{file.name}: {name}", properties)
                     elif resource["Type"] == "AWS::ECS::Service":
@@ -367,7 +361,7 @@ def together(directory):
     """What no model says: that the parts fit each other, and that a deployment can go on and keeps the quorum."""
     files = {file.name: file for file in files_in(directory)}
     role = files.get("execution-role-policy.json")
-    for families, services, tags in declared(directory):
+    for families, services, tags in declared(directory, ({}, SECURE)):
         for where, definition in families.values():
             with checking(where):
                 for container in definition["containerDefinitions"]:
@@ -582,6 +576,9 @@ def main(specification, directory, mode="check", *more):
     if mode == "commands":
         commands(directory)
         return
+    if mode == "resources":
+        print(json.dumps(resources(load(Path(directory)), dict(pair.split("=", 1) for pair in more))))
+        return
     if mode == "documentation":
         documentation([directory, *more])
         return
@@ -597,7 +594,7 @@ def main(specification, directory, mode="check", *more):
                     print(f"{each}: {mistake}")
             return
         checked, what = examples(specification, directory)
-    print("\n".join(mistakes) if mistakes else f"{checked} {what}")
+    print("\n".join(dict.fromkeys(mistakes)) if mistakes else f"{checked} {what}")
     sys.exit(1 if mistakes or not checked else 0)
 
 

@@ -2,6 +2,7 @@
 # that belong on every other instance of the same ECS cluster. Deploy:
 #   aws cloudformation deploy --stack-name consul --template-file cluster.yaml --capabilities CAPABILITY_IAM
 #     --parameter-overrides Vpc=… Subnets=…,…,… Image=…
+# With ACLs and TLS also: Acl=deny Tls=all TlsCaSecret=… TlsServerSecret=…
 # With a newer Consul in Image also --disable-rollback: else a failed update puts the older one onto the newer one's data.
 # Replace the servers' instances, one at a time: aws autoscaling start-instance-refresh --auto-scaling-group-name …
 #     --preferences MinHealthyPercentage=66
@@ -38,6 +39,37 @@ Parameters:
   Machine:
     Type: AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>
     Default: /aws/service/ecs/optimized-ami/amazon-linux-2023/recommended/image_id
+  Acl:
+    Type: String
+    AllowedValues: ["off", "allow", "deny"]
+    Default: "off"
+    Description: The default policy of ACLs, whose tokens the stack makes. A new stack takes deny; a running one allow, then deny
+  Tls:
+    Type: String
+    AllowedValues: ["off", "none", "outgoing", "all"]
+    Default: "off"
+    Description: Which RPC connections servers verify. A new stack takes all; a running one none, then outgoing, then all
+  TlsCaSecret:
+    Type: String
+    Default: ""
+    AllowedPattern: "(arn:[^:]+:secretsmanager:[^:]+:[0-9]{12}:secret:[^:*?]+)?"
+    Description: For Tls, the whole ARN of a secret with the CA's certificate as PEM text. Clients read it
+  TlsServerSecret:
+    Type: String
+    Default: ""
+    AllowedPattern: "(arn:[^:]+:secretsmanager:[^:]+:[0-9]{12}:secret:[^:*?]+)?"
+    Description: For Tls, the whole ARN of a secret with a JSON object of the PEM texts cert and key, for server.dc1.consul
+
+Rules:
+  TlsHasItsSecrets:
+    RuleCondition: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
+    Assertions:
+      - Assert: {"Fn::Not": [{"Fn::Equals": [{Ref: TlsCaSecret}, ""]}]}
+        AssertDescription: Tls needs TlsCaSecret
+      - Assert: {"Fn::Not": [{"Fn::Equals": [{Ref: TlsServerSecret}, ""]}]}
+        AssertDescription: Tls needs TlsServerSecret
+      - Assert: {"Fn::Not": [{"Fn::Equals": [{Ref: TlsCaSecret}, {Ref: TlsServerSecret}]}]}
+        AssertDescription: Clients read TlsCaSecret, so the servers' key needs another secret
 
 # How many servers stay while one is replaced.
 Mappings:
@@ -47,6 +79,11 @@ Mappings:
 
 Conditions:
   KeepsSnapshots: {"Fn::Equals": [{Ref: Snapshots}, "on"]}
+  HasAcl: {"Fn::Not": [{"Fn::Equals": [{Ref: Acl}, "off"]}]}
+  ServersHaveTls: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
+  # A client with the CA insists on TLS, so it gets it one step after the servers.
+  ClientsHaveTls: {"Fn::Or": [{"Fn::Equals": [{Ref: Tls}, outgoing]}, {"Fn::Equals": [{Ref: Tls}, all]}]}
+  ServersHaveOwnSecrets: {"Fn::Or": [{Condition: HasAcl}, {Condition: ServersHaveTls}]}
 
 Resources:
   Cluster:
@@ -62,6 +99,28 @@ Resources:
     Type: AWS::SecretsManager::Secret
     Properties:
       GenerateSecretString: {PasswordLength: 32, ExcludePunctuation: true}
+
+  # Each token is 32 hex digits. Consul knows it as a UUID, with the hyphens that the launcher adds: 8-4-4-4-12.
+  ManagementToken:
+    Type: AWS::SecretsManager::Secret
+    Condition: HasAcl
+    Properties:
+      GenerateSecretString:
+        {PasswordLength: 32, ExcludePunctuation: true, ExcludeUppercase: true, ExcludeCharacters: ghijklmnopqrstuvwxyz}
+
+  AgentToken:
+    Type: AWS::SecretsManager::Secret
+    Condition: HasAcl
+    Properties:
+      GenerateSecretString:
+        {PasswordLength: 32, ExcludePunctuation: true, ExcludeUppercase: true, ExcludeCharacters: ghijklmnopqrstuvwxyz}
+
+  DefaultToken:
+    Type: AWS::SecretsManager::Secret
+    Condition: HasAcl
+    Properties:
+      GenerateSecretString:
+        {PasswordLength: 32, ExcludePunctuation: true, ExcludeUppercase: true, ExcludeCharacters: ghijklmnopqrstuvwxyz}
 
   SecurityGroup:
     Type: AWS::EC2::SecurityGroup
@@ -180,6 +239,7 @@ Resources:
         Rules:
           - {Status: Enabled, NoncurrentVersionExpiration: {NoncurrentDays: 30}}
 
+  # The clients' role, and the servers' while they have no secrets of their own.
   ExecutionRole:
     Type: AWS::IAM::Role
     Properties:
@@ -195,6 +255,40 @@ Resources:
             Version: "2012-10-17"
             Statement:
               - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: {Ref: GossipKey}}
+              - "Fn::If":
+                  - HasAcl
+                  - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [{Ref: AgentToken}, {Ref: DefaultToken}]}
+                  - {Ref: "AWS::NoValue"}
+              - "Fn::If":
+                  - ClientsHaveTls
+                  - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [{Ref: TlsCaSecret}]}
+                  - {Ref: "AWS::NoValue"}
+
+  # The only role that reads the management token and the servers' key.
+  ServerExecutionRole:
+    Type: AWS::IAM::Role
+    Condition: ServersHaveOwnSecrets
+    Properties:
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement:
+          - {Effect: Allow, Principal: {Service: ecs-tasks.amazonaws.com}, Action: "sts:AssumeRole"}
+      ManagedPolicyArns:
+        - {"Fn::Sub": "arn:${AWS::Partition}:iam::aws:policy/service-role/AmazonECSTaskExecutionRolePolicy"}
+      Policies:
+        - PolicyName: secrets
+          PolicyDocument:
+            Version: "2012-10-17"
+            Statement:
+              - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: {Ref: GossipKey}}
+              - "Fn::If":
+                  - HasAcl
+                  - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [{Ref: ManagementToken}, {Ref: AgentToken}, {Ref: DefaultToken}]}
+                  - {Ref: "AWS::NoValue"}
+              - "Fn::If":
+                  - ServersHaveTls
+                  - {Effect: Allow, Action: "secretsmanager:GetSecretValue", Resource: [{Ref: TlsCaSecret}, {Ref: TlsServerSecret}]}
+                  - {Ref: "AWS::NoValue"}
 
   ServerTemplate:
     Type: AWS::EC2::LaunchTemplate
@@ -254,7 +348,8 @@ Resources:
       NetworkMode: host
       RequiresCompatibilities: [EC2]
       TaskRoleArn: {"Fn::GetAtt": [ServerRole, Arn]}
-      ExecutionRoleArn: {"Fn::GetAtt": [ExecutionRole, Arn]}
+      ExecutionRoleArn:
+        "Fn::If": [ServersHaveOwnSecrets, {"Fn::GetAtt": [ServerExecutionRole, Arn]}, {"Fn::GetAtt": [ExecutionRole, Arn]}]
       Volumes:
         - {Name: data, Host: {SourcePath: /var/lib/consul}}
       ContainerDefinitions:
@@ -272,8 +367,22 @@ Resources:
             - {Name: CONSUL_QUORUM_RECOVERY, Value: {Ref: QuorumRecovery}}
             - Name: CONSUL_SNAPSHOT_URL
               Value: {"Fn::If": [KeepsSnapshots, {"Fn::Sub": "s3://${SnapshotBucket}/consul"}, ""]}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [ServersHaveTls, {Name: CONSUL_TLS_VERIFY, Value: {Ref: Tls}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_MANAGEMENT_TOKEN, ValueFrom: {Ref: ManagementToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_AGENT_TOKEN, ValueFrom: {Ref: AgentToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_DEFAULT_TOKEN, ValueFrom: {Ref: DefaultToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [ServersHaveTls, {Name: CONSUL_TLS_CA, ValueFrom: {Ref: TlsCaSecret}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If":
+                - ServersHaveTls
+                - {Name: CONSUL_TLS_CERT, ValueFrom: {"Fn::Sub": "${TlsServerSecret}:cert::"}}
+                - {Ref: "AWS::NoValue"}
+            - "Fn::If":
+                - ServersHaveTls
+                - {Name: CONSUL_TLS_KEY, ValueFrom: {"Fn::Sub": "${TlsServerSecret}:key::"}}
+                - {Ref: "AWS::NoValue"}
           MountPoints:
             - {SourceVolume: data, ContainerPath: /consul/data}
           Ulimits:
@@ -330,8 +439,12 @@ Resources:
           Environment:
             - {Name: TAG_KEY, Value: consul-cluster}
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_AGENT_TOKEN, ValueFrom: {Ref: AgentToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_DEFAULT_TOKEN, ValueFrom: {Ref: DefaultToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [ClientsHaveTls, {Name: CONSUL_TLS_CA, ValueFrom: {Ref: TlsCaSecret}}, {Ref: "AWS::NoValue"}]
           MountPoints:
             - {SourceVolume: data, ContainerPath: /consul/data}
           Ulimits:
@@ -370,3 +483,7 @@ Outputs:
     Value: {"Fn::GetAtt": [SecurityGroup, GroupId]}
   Cluster:
     Value: {Ref: Cluster}
+  ManagementToken:
+    Condition: HasAcl
+    Description: The secret with the management token. Use its 32 digits with hyphens, as 8-4-4-4-12
+    Value: {Ref: ManagementToken}

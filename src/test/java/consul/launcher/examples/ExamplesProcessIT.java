@@ -60,6 +60,9 @@ final class ExamplesProcessIT {
             client-service.json | not_exists | is_missing | no expression
             cluster.yaml | MinimumHealthyPercent: 66 | MinimumHealthyPercent: 60 | stops 2 of 5 servers at once
             cluster.yaml | Name: CONSUL_STOP_TIMEOUT, Value: 100s | Name: CONSUL_STOP_TIMEOUT, Value: 120s | not below stopTimeout
+            cluster.yaml | CONSUL_ACL_AGENT_TOKEN | CONSUL_ACL_AGENT_TOKNE | did you mean CONSUL_ACL_AGENT_TOKEN?
+            cluster.yaml | ValueFrom: {Ref: AgentToken} | Value: {Ref: AgentToken} | ValueFrom is missing
+            cluster.yaml | Condition: HasAcl | Condition: HasAcls | there is no condition HasAcls
             cluster.yaml | Retries: 10 | Retries: 3 | after 90 s without a leader
             cluster.yaml | SourceVolume: data | SourceVolume: date | no volume date
             server-task.json | "interval": 30 | "interval": 301 | not from 5 to 300

@@ -1,0 +1,77 @@
+package consul.launcher.examples;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.testkit.Command;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static consul.launcher.testkit.Unchecked.io;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/// What cluster.yaml creates for the values of its parameters `Acl` and `Tls`.
+final class SecureTemplateProcessIT {
+
+    private static final String TEMPLATE = "docs/examples/cluster.yaml";
+
+    @Test
+    void changesNoResourceOfAnExistingStack() {
+        assertEquals(resources("src/test/resources/earlier-releases/f3ecaa7/cluster.yaml"), resources(TEMPLATE));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            allow | off      | GossipKey AgentToken DefaultToken    | ManagementToken
+            off   | none     | GossipKey                            | Ca Server
+            off   | outgoing | GossipKey Ca                         | Server
+            deny  | all      | GossipKey AgentToken DefaultToken Ca | ManagementToken Server
+            """)
+    void givesEachAgentItsSecretsAndNoOthers(String acl, String tls, String ofAll, String ofServers) {
+        JsonNode stack = resources(TEMPLATE, "Acl=" + acl, "Tls=" + tls, "TlsCaSecret=Ca", "TlsServerSecret=Server");
+
+        assertSecrets(stack, "ClientTask", ofAll);
+        assertSecrets(stack, "ServerTask", ofAll + " " + ofServers);
+        assertEquals(acl, valueOrOff(stack, "ClientTask", "CONSUL_ACL_POLICY"));
+        assertEquals(acl, valueOrOff(stack, "ServerTask", "CONSUL_ACL_POLICY"));
+        assertEquals(tls, valueOrOff(stack, "ServerTask", "CONSUL_TLS_VERIFY"));
+    }
+
+    private static void assertSecrets(JsonNode stack, String task, String names) {
+        Set<String> given = new TreeSet<>();
+        for (String source : stack.get(task).findValuesAsText("ValueFrom")) {
+            given.add(source.replaceFirst(":.*", ""));
+        }
+        assertEquals(Set.of(names.split(" ", -1)), given, task);
+
+        String role = stack.get(task).at("/Properties/ExecutionRoleArn/Fn::GetAtt/0").asText();
+        Set<String> readable = new TreeSet<>();
+        for (JsonNode resource : stack.get(role).findValues("Resource")) {
+            if (resource.isArray()) {
+                resource.forEach(each -> readable.add(each.asText()));
+            } else {
+                readable.add(resource.asText());
+            }
+        }
+        assertEquals(given, readable, role);
+    }
+
+    private static String valueOrOff(JsonNode stack, String task, String name) {
+        for (JsonNode variable : stack.get(task).findValue("Environment")) {
+            if (variable.get("Name").asText().equals(name)) {
+                return variable.get("Value").asText();
+            }
+        }
+        return "off";
+    }
+
+    private static JsonNode resources(String template, String... parameters) {
+        String json = Command.of("bin/lib/check-examples", template, "resources", parameters)
+                .allowingDownloads()
+                .run(Duration.ofMinutes(5))
+                .exits(0)
+                .stdout();
+        return io(() -> new ObjectMapper().readTree(json));
+    }
+}
