@@ -41,6 +41,20 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - name: Install Terraform and tflint
+        working-directory: /tmp
+        env:
+          TERRAFORM: 1.15.5
+          TFLINT: 0.62.1
+        run: |
+          apt-get -qq install -y --no-install-recommends unzip
+          platform=linux_$(dpkg --print-architecture)
+          curl -fsSL --remote-name-all \
+              "https://releases.hashicorp.com/terraform/$TERRAFORM/terraform_${TERRAFORM}_"{"$platform.zip",SHA256SUMS} \
+              "https://github.com/terraform-linters/tflint/releases/download/v$TFLINT/"{"tflint_$platform.zip",checksums.txt}
+          sha256sum --check --ignore-missing "terraform_${TERRAFORM}_SHA256SUMS" checksums.txt
+          unzip -q "terraform_${TERRAFORM}_$platform.zip" terraform -d /usr/local/bin
+          unzip -q "tflint_$platform.zip" tflint -d /usr/local/bin
       - if: github.event_name != 'schedule'
         run: .ci/run
       - if: github.event_name == 'schedule'

@@ -1,0 +1,155 @@
+# The ECS clusters, task definitions and services.
+
+data "aws_caller_identity" "current" {}
+data "aws_partition" "current" {}
+data "aws_region" "current" {}
+
+locals {
+  account   = data.aws_caller_identity.current.account_id
+  partition = data.aws_partition.current.partition
+  region    = data.aws_region.current.region
+
+  agents = toset(["server", "client"])
+
+  # Limits, health checks, volumes and timeouts have one source: the documented task definitions.
+  example_tasks      = { for agent in local.agents : agent => jsondecode(file("${path.module}/../docs/examples/${agent}-task.json")) }
+  example_containers = { for agent, task in local.example_tasks : agent => one(task.containerDefinitions) }
+
+  command = {
+    server = ["agent", "-server", "-datacenter=${var.datacenter}"]
+    client = ["agent", "-datacenter=${var.datacenter}"]
+  }
+  memory = { server = var.server_memory, client = var.client_memory }
+
+  common_environment = {
+    AWS_REGION        = local.region
+    CONSUL_ACL_POLICY = "deny"
+    TAG_KEY           = local.join_tag.key
+    TAG_VALUE         = local.join_tag.value
+  }
+  server_environment = {
+    BOOTSTRAP_EXPECT         = tostring(var.servers)
+    CONSUL_AUTOSCALING_GROUP = local.group_name
+    CONSUL_LAUNCH_HOOK       = local.launch_hook
+    CONSUL_TERMINATION_HOOK  = local.termination_hook
+  }
+  snapshot_environment = var.snapshots ? { CONSUL_SNAPSHOT_URL = "s3://${aws_s3_bucket.snapshots[0].bucket}/${local.snapshot_prefix}" } : {}
+  example_environment = {
+    for agent, container in local.example_containers : agent => { for pair in container.environment : pair.name => pair.value }
+  }
+  environment = {
+    server = merge(
+      local.example_environment.server,
+      local.common_environment,
+      local.server_environment,
+      local.snapshot_environment,
+      var.server_environment,
+    )
+    client = merge(local.example_environment.client, local.common_environment, var.client_environment)
+  }
+
+  client_cluster_arn = var.existing_cluster == null ? aws_ecs_cluster.client[0].arn : var.existing_cluster.arn
+}
+
+# The servers' own cluster. In a shared one ECS would place applications on the instances that hold Consul's secrets.
+resource "aws_ecs_cluster" "server" {
+  name = "${var.name}-server"
+  tags = var.tags
+}
+
+resource "aws_ecs_cluster" "client" {
+  count = var.existing_cluster == null ? 1 : 0
+
+  name = var.name
+  tags = var.tags
+}
+
+resource "aws_cloudwatch_log_group" "agent" {
+  for_each = local.agents
+
+  name              = "/ecs/${var.name}/${each.key}"
+  retention_in_days = var.log_retention_days
+  tags              = var.tags
+}
+
+resource "aws_ecs_task_definition" "agent" {
+  for_each = local.agents
+
+  family                   = "${var.name}-${each.key}"
+  network_mode             = local.example_tasks[each.key].networkMode
+  requires_compatibilities = local.example_tasks[each.key].requiresCompatibilities
+  task_role_arn            = aws_iam_role.task[each.key].arn
+  execution_role_arn       = aws_iam_role.execution[each.key].arn
+  tags                     = var.tags
+
+  container_definitions = jsonencode([merge(local.example_containers[each.key], {
+    image       = var.image
+    command     = local.command[each.key]
+    memory      = coalesce(local.memory[each.key], local.example_containers[each.key].memory)
+    environment = [for name, value in local.environment[each.key] : { name = name, value = value }]
+    secrets     = [for key in local.secrets_of[each.key] : { name = local.secrets[key].variable, valueFrom = local.secret_sources[key] }]
+    logConfiguration = {
+      logDriver = "awslogs"
+      options = {
+        awslogs-group         = aws_cloudwatch_log_group.agent[each.key].name
+        awslogs-region        = local.region
+        awslogs-stream-prefix = each.key
+      }
+    }
+  })])
+
+  dynamic "volume" {
+    for_each = local.example_tasks[each.key].volumes
+
+    content {
+      name      = volume.value.name
+      host_path = volume.value.host.sourcePath
+    }
+  }
+}
+
+# Must not depend on the group, whose instances are in service only once the servers run.
+resource "aws_ecs_service" "server" {
+  name            = "${var.name}-server"
+  cluster         = aws_ecs_cluster.server.arn
+  task_definition = aws_ecs_task_definition.agent["server"].arn
+  desired_count   = var.servers
+  launch_type     = "EC2"
+  tags            = var.tags
+
+  # One server at a time. 67 % of three rounds up to three and would block every deployment.
+  deployment_minimum_healthy_percent = 66
+  deployment_maximum_percent         = 100
+  availability_zone_rebalancing      = "DISABLED"
+
+  # A rotated token exists once a server that has it leads. Clients must not get it earlier.
+  wait_for_steady_state = var.rotation.agent_token > 1 || var.rotation.default_token > 1
+
+  # No rollback: an older Consul may not read a newer one's data.
+  deployment_circuit_breaker {
+    enable   = true
+    rollback = false
+  }
+
+  placement_constraints {
+    type = "distinctInstance"
+  }
+
+  timeouts {
+    update = "60m"
+  }
+
+  depends_on = [aws_iam_role_policy.execution, aws_iam_role_policy.task]
+}
+
+resource "aws_ecs_service" "client" {
+  name                               = "${var.name}-client"
+  cluster                            = local.client_cluster_arn
+  task_definition                    = aws_ecs_task_definition.agent["client"].arn
+  scheduling_strategy                = "DAEMON"
+  launch_type                        = "EC2"
+  deployment_minimum_healthy_percent = var.client_minimum_healthy_percent
+  tags                               = var.tags
+
+  depends_on = [aws_ecs_service.server]
+}

@@ -1,0 +1,185 @@
+# The runs share one state. AWS is a mock; the providers tls and random are real.
+
+mock_provider "aws" {
+  source = "./tests/aws"
+}
+
+variables {
+  vpc_id     = "vpc-0123456789abcdef0"
+  subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
+  image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:1.21"
+}
+
+run "three_servers_by_default" {
+  assert {
+    condition     = aws_autoscaling_group.server.max_size == 3 && aws_ecs_service.server.desired_count == 3
+    error_message = "Group and service must have three servers."
+  }
+
+  assert {
+    condition     = aws_autoscaling_group.server.wait_for_capacity_timeout == "0" && !aws_ecs_service.server.wait_for_steady_state
+    error_message = "Group and service must not wait for each other."
+  }
+
+  assert {
+    condition = toset(aws_autoscaling_group.server.initial_lifecycle_hook[*].name) == toset([
+      local.environment.server.CONSUL_LAUNCH_HOOK, local.environment.server.CONSUL_TERMINATION_HOOK,
+    ])
+    error_message = "Servers must complete the group's hooks."
+  }
+
+  assert {
+    condition     = aws_ecs_service.server.cluster != aws_ecs_service.client.cluster
+    error_message = "Applications must not share the servers' cluster."
+  }
+
+  assert {
+    condition     = !anytrue([for flow in local.flows : flow.from == "client" && flow.port > 8301])
+    error_message = "Clients must not reach the servers' API."
+  }
+
+  assert {
+    condition     = strcontains(aws_iam_role_policy.execution["client"].policy, "\"arn:aws:ecr:eu-central-1:123456789012:repository/team/consul-launcher\"")
+    error_message = "ECS must be allowed to pull from the image's repository."
+  }
+}
+
+run "rotation_changes_only_what_is_asked_for" {
+  variables {
+    rotation                = { agent_token = 2, server_certificate = 2 }
+    certificate_authorities = ["2", "1"]
+  }
+
+  override_data {
+    target = data.aws_ssm_parameter.ami
+    values = { insecure_value = "ami-newer" }
+  }
+
+  assert {
+    condition     = [for key in local.random_secrets : key if aws_secretsmanager_secret_version.random[key].secret_string_wo_version == 2] == ["agent_token"]
+    error_message = "Only the agents' token must be written again."
+  }
+
+  assert {
+    condition     = aws_ecs_service.server.wait_for_steady_state
+    error_message = "Clients must get a new token after the servers."
+  }
+
+  assert {
+    condition     = length(regexall("BEGIN CERTIFICATE", aws_secretsmanager_secret_version.pem["tls_ca"].secret_string)) == 2
+    error_message = "Agents must trust both CAs."
+  }
+
+  assert {
+    condition     = tls_locally_signed_cert.server[0].ca_cert_pem == tls_self_signed_cert.ca["2"].cert_pem
+    error_message = "The first CA must sign."
+  }
+
+  assert {
+    condition     = aws_launch_template.server.image_id == "ami-0123456789abcdef0"
+    error_message = "A newer AMI must not replace instances unasked."
+  }
+}
+
+run "five_arm_servers_with_existing_cluster_and_tls_without_snapshots" {
+  command = plan
+
+  variables {
+    servers             = 5
+    architecture        = "arm64"
+    datacenter          = "west"
+    image               = "registry.example/consul-launcher:1.21"
+    snapshots           = false
+    server_environment  = { CONSUL_QUORUM_RECOVERY = "auto" }
+    secrets_kms_key_arn = "arn:aws:kms:eu-central-1:123456789012:key/ours"
+    existing_cluster    = { arn = "arn:aws:ecs:eu-central-1:123456789012:cluster/ours" }
+    existing_tls = {
+      ca_arn   = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:ca-AbCdEf"
+      cert_arn = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:cert-AbCdEf"
+      key_arn  = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:key-AbCdEf"
+    }
+  }
+
+  assert {
+    condition     = aws_autoscaling_group.server.min_size == 5 && aws_ecs_service.server.desired_count == 5 && local.environment.server.BOOTSTRAP_EXPECT == "5"
+    error_message = "Group, service and Consul must agree on five servers."
+  }
+
+  assert {
+    condition     = aws_launch_template.server.instance_type == "t4g.small" && strcontains(data.aws_ssm_parameter.ami.name, "/arm64/")
+    error_message = "Instance type and AMI must be for arm64."
+  }
+
+  assert {
+    condition     = length(aws_ecs_cluster.client) == 0 && output.client_cluster_name == "ours"
+    error_message = "Clients must run in the existing cluster."
+  }
+
+  assert {
+    condition     = output.snapshot_bucket == null && !can(local.environment.server.CONSUL_SNAPSHOT_URL) && !strcontains(aws_iam_role_policy.task["server"].policy, "s3:")
+    error_message = "Nothing of snapshots must be left."
+  }
+
+  assert {
+    condition     = length(tls_private_key.ca) + length(tls_private_key.server) == 0
+    error_message = "No key must be in the state."
+  }
+
+  assert {
+    condition     = [for agent in local.agents : agent if strcontains(aws_iam_role_policy.execution[agent].policy, var.existing_tls.key_arn)] == ["server"]
+    error_message = "Only servers must read the existing key."
+  }
+
+  assert {
+    condition     = strcontains(aws_iam_role_policy.execution["client"].policy, "kms:Decrypt") && !strcontains(aws_iam_role_policy.execution["client"].policy, "ecr:")
+    error_message = "ECS needs the KMS key here, and nothing of ECR."
+  }
+
+  assert {
+    condition     = contains(jsondecode(aws_ecs_task_definition.agent["client"].container_definitions)[0].command, "-datacenter=west")
+    error_message = "The datacenter must reach the task."
+  }
+
+  assert {
+    condition     = contains(jsondecode(aws_ecs_task_definition.agent["server"].container_definitions)[0].environment, { name = "CONSUL_QUORUM_RECOVERY", value = "auto" })
+    error_message = "The user's variables must beat the module's."
+  }
+}
+
+run "wrong_inputs_are_refused" {
+  command = plan
+
+  variables {
+    servers            = 4
+    datacenter         = "DC 1"
+    client_environment = { CONSUL_ACL_MANAGEMENT_TOKEN = "secret" }
+    existing_cluster   = { arn = "ours" }
+    existing_tls = {
+      ca_arn   = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:all-AbCdEf"
+      cert_arn = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:all-AbCdEf"
+      key_arn  = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:all-AbCdEf"
+    }
+  }
+
+  expect_failures = [var.servers, var.datacenter, var.client_environment, var.existing_cluster, var.existing_tls]
+}
+
+run "subnets_in_one_zone_are_refused" {
+  command = plan
+
+  override_data {
+    target = data.aws_subnet.server
+    values = { availability_zone = "eu-central-1a" }
+  }
+
+  expect_failures = [aws_autoscaling_group.server]
+}
+
+# The example's cluster has no ARN until it is applied.
+run "example_can_be_planned" {
+  command = plan
+
+  module {
+    source = "./examples/complete"
+  }
+}

@@ -1,0 +1,283 @@
+variable "vpc_id" {
+  description = "The VPC of servers and clients."
+  type        = string
+  nullable    = false
+}
+
+variable "subnet_ids" {
+  description = "The servers' subnets, in at least three zones, with a way out to AWS's APIs and to the image's registry."
+  type        = list(string)
+  nullable    = false
+
+  validation {
+    condition     = length(var.subnet_ids) >= 3
+    error_message = "Give at least three subnets, so that a majority of the servers survives the loss of a zone."
+  }
+}
+
+variable "image" {
+  description = "The launcher's image, in ECR or in a public registry. Give each build a tag of its own."
+  type        = string
+  nullable    = false
+
+  validation {
+    condition     = can(regex("^\\S+$", var.image))
+    error_message = "The image's name must not be empty or have blanks."
+  }
+}
+
+variable "name" {
+  description = "The beginning of all resources' names. Unique in the account and region."
+  type        = string
+  default     = "consul"
+  nullable    = false
+
+  validation {
+    condition     = can(regex("^[a-z][a-z0-9-]{0,19}$", var.name))
+    error_message = "The name must begin with a letter and have at most 20 lower-case letters, digits and hyphens."
+  }
+}
+
+variable "datacenter" {
+  description = "Consul's datacenter. It can't be changed in a cluster that has data."
+  type        = string
+  default     = "dc1"
+  nullable    = false
+
+  validation {
+    condition     = can(regex("^[a-z0-9][a-z0-9-]{0,49}$", var.datacenter))
+    error_message = "The datacenter is part of a host name: at most 50 lower-case letters, digits and hyphens."
+  }
+}
+
+variable "servers" {
+  description = "The number of servers: 3 or 5."
+  type        = number
+  default     = 3
+  nullable    = false
+
+  validation {
+    condition     = contains([3, 5], var.servers)
+    error_message = "There must be 3 or 5 servers."
+  }
+}
+
+variable "existing_cluster" {
+  description = "An ECS cluster of yours, whose instances get the clients. Without it the module creates one."
+  type        = object({ arn = string })
+  default     = null
+
+  validation {
+    condition     = var.existing_cluster == null || can(regex("^arn:[^:]+:ecs:.+:cluster/.+$", var.existing_cluster.arn))
+    error_message = "Give the cluster's ARN, not its name."
+  }
+}
+
+variable "architecture" {
+  description = "The servers' processor: `x86_64` or `arm64`. The image must exist for it."
+  type        = string
+  default     = "x86_64"
+  nullable    = false
+
+  validation {
+    condition     = contains(["x86_64", "arm64"], var.architecture)
+    error_message = "The architecture must be x86_64 or arm64."
+  }
+}
+
+variable "instance_type" {
+  description = "The servers' instance type. Without it `t3.small`, or `t4g.small` for arm64."
+  type        = string
+  default     = null
+}
+
+variable "ami_id" {
+  description = "An AMI with the ECS agent and the root device `/dev/xvda`. Without it the ECS-optimized Amazon Linux 2023."
+  type        = string
+  default     = null
+}
+
+variable "ami_revision" {
+  description = "Raise it to move the servers to the newest ECS-optimized AMI."
+  type        = number
+  default     = 1
+  nullable    = false
+}
+
+variable "volume_size" {
+  description = "GiB of a server's encrypted disk."
+  type        = number
+  default     = 30
+  nullable    = false
+}
+
+variable "server_memory" {
+  description = "MiB for a server's task. Without it as in `server-task.json`."
+  type        = number
+  default     = null
+}
+
+variable "client_memory" {
+  description = "MiB for a client's task. Without it as in `client-task.json`."
+  type        = number
+  default     = null
+}
+
+variable "client_minimum_healthy_percent" {
+  description = "The share of clients that stays during a deployment. With a single instance it must be 0."
+  type        = number
+  default     = 50
+  nullable    = false
+
+  validation {
+    condition     = var.client_minimum_healthy_percent >= 0 && var.client_minimum_healthy_percent < 100
+    error_message = "The share must be from 0 to 99: an old client has to stop before the new one starts."
+  }
+}
+
+variable "server_environment" {
+  description = "More variables for the servers, which beat the module's. No secrets."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+
+  validation {
+    condition     = !anytrue([for name in keys(var.server_environment) : can(regex(local.secret_variable_pattern, name))])
+    error_message = "Keys, certificates and tokens don't belong here: everybody who may describe a task definition reads its environment."
+  }
+}
+
+variable "client_environment" {
+  description = "More variables for the clients, which beat the module's. No secrets."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+
+  validation {
+    condition     = !anytrue([for name in keys(var.client_environment) : can(regex(local.secret_variable_pattern, name))])
+    error_message = "Keys, certificates and tokens don't belong here: everybody who may describe a task definition reads its environment."
+  }
+}
+
+variable "snapshots" {
+  description = "Whether snapshots are kept in a versioned bucket."
+  type        = bool
+  default     = true
+  nullable    = false
+}
+
+variable "snapshots_force_destroy" {
+  description = "Whether Terraform may delete that bucket with snapshots in it."
+  type        = bool
+  default     = false
+  nullable    = false
+}
+
+variable "rotation" {
+  description = "Raise a number to [replace that secret](#rotation)."
+  type = object({
+    gossip_key         = optional(number, 1)
+    management_token   = optional(number, 1)
+    agent_token        = optional(number, 1)
+    default_token      = optional(number, 1)
+    server_certificate = optional(number, 1)
+  })
+  default  = {}
+  nullable = false
+
+  validation {
+    condition     = alltrue([for revision in values(var.rotation) : revision >= 1 && floor(revision) == revision])
+    error_message = "Each revision must be a whole number from 1."
+  }
+}
+
+variable "certificate_authorities" {
+  description = "Labels of the CAs that the module makes. Agents trust all; the first signs the servers' certificate."
+  type        = list(string)
+  default     = ["1"]
+  nullable    = false
+
+  validation {
+    condition     = length(var.certificate_authorities) > 0
+    error_message = "There must be a certificate authority."
+  }
+}
+
+variable "certificate_validity_days" {
+  description = "How long the servers' certificate is valid. An apply in its last 90 days renews it."
+  type        = number
+  default     = 730
+  nullable    = false
+
+  validation {
+    condition     = var.certificate_validity_days > 90 && var.certificate_validity_days <= 3650
+    error_message = "The certificate must be valid for 91 to 3650 days."
+  }
+}
+
+variable "existing_tls" {
+  description = "Whole ARNs of three secrets with PEM texts of your own: the CA's certificate, the servers' certificate and its key. Then no key is in the state."
+  type = object({
+    ca_arn   = string
+    cert_arn = string
+    key_arn  = string
+  })
+  default = null
+
+  validation {
+    condition = var.existing_tls == null ? true : alltrue([
+      for arn in values(var.existing_tls) : can(regex("^arn:[^:]+:secretsmanager:[^:]+:[0-9]{12}:secret:[^:*?]+$", arn))
+    ])
+    error_message = "Give ARNs of Secrets Manager, without a wildcard, a JSON key or a version."
+  }
+
+  validation {
+    condition     = var.existing_tls == null ? true : var.existing_tls.ca_arn != var.existing_tls.key_arn
+    error_message = "Clients read the CA's secret, so the key needs another one."
+  }
+}
+
+variable "secrets_kms_key_arn" {
+  description = "The KMS key of all secrets, those of `existing_tls` included. Without it AWS's own."
+  type        = string
+  default     = null
+}
+
+variable "api_cidr_blocks" {
+  description = "IPv4 networks that may reach the servers' API and UI by HTTPS, on port 8501."
+  type        = list(string)
+  default     = []
+  nullable    = false
+
+  validation {
+    condition     = alltrue([for block in var.api_cidr_blocks : can(cidrnetmask(block))])
+    error_message = "Each network must have the form 10.0.0.0/16."
+  }
+}
+
+variable "session_manager" {
+  description = "Whether Session Manager reaches the servers, for the UI and for a shell."
+  type        = bool
+  default     = true
+  nullable    = false
+}
+
+variable "permissions_boundary_arn" {
+  description = "A permissions boundary for all roles."
+  type        = string
+  default     = null
+}
+
+variable "log_retention_days" {
+  description = "How long CloudWatch keeps the logs."
+  type        = number
+  default     = 30
+  nullable    = false
+}
+
+variable "tags" {
+  description = "Tags for all resources."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+}

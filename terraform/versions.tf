@@ -1,0 +1,19 @@
+terraform {
+  # For write-only arguments.
+  required_version = ">= 1.11"
+
+  required_providers {
+    aws = {
+      source  = "hashicorp/aws"
+      version = ">= 6.46"
+    }
+    random = {
+      source  = "hashicorp/random"
+      version = ">= 3.9"
+    }
+    tls = {
+      source  = "hashicorp/tls"
+      version = ">= 4.3"
+    }
+  }
+}
