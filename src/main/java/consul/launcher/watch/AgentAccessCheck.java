@@ -1,12 +1,15 @@
 package consul.launcher.watch;
 
 import consul.launcher.config.Log;
+import consul.launcher.config.Variables;
+import consul.launcher.consul.AclClient;
 import consul.launcher.consul.AclRule;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.health.Feature;
+import java.util.List;
 import java.util.Set;
 
 /// Checks after the start that the agent which answers is the launcher's own, and that the token has the ACL rules
@@ -35,7 +38,6 @@ final class AgentAccessCheck {
     private int foreignAnswers;
     private Phase phase;
     private boolean hadProblem;
-    private boolean hasWaitedForToken;
 
     AgentAccessCheck(Set<Feature> features, ConsulClient agent, Log log) {
         this.features = features;
@@ -90,9 +92,7 @@ final class AgentAccessCheck {
     /// An answer that tells nothing about rules, as without ACLs, ends the check too.
     private void checkRules(String node) {
         ApiAnswer<Set<AclRule>> answer = agent.lacking(Feature.rules(features), node);
-        if (answer instanceof ApiAnswer.Denied && agent.security().managesAcls() && !hasWaitedForToken) {
-            // The leader of a new cluster is about to create the token.
-            hasWaitedForToken = true;
+        if (answer instanceof ApiAnswer.Denied && awaitsAgentToken()) {
             backoff.failed();
             return;
         }
@@ -105,6 +105,15 @@ final class AgentAccessCheck {
             return;
         }
         finish();
+    }
+
+    /// Whether the leader has yet to create the agent's token. [TokenCheck] warns if that takes too long.
+    private boolean awaitsAgentToken() {
+        if (!agent.security().managesAcls()) {
+            return false;
+        }
+        var answer = new AclClient(agent).unknown(List.of(Variables.CONSUL_ACL_AGENT_TOKEN));
+        return !answer.equals(new ApiAnswer.Ok<>(List.of()));
     }
 
     private void finish() {

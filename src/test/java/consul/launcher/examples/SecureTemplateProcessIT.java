@@ -1,4 +1,8 @@
 package consul.launcher.examples;
+
+import static consul.launcher.testkit.Unchecked.io;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Command;
@@ -8,8 +12,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static consul.launcher.testkit.Unchecked.io;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /// What cluster.yaml creates for the values of its parameters `Acl` and `Tls`.
 final class SecureTemplateProcessIT {
@@ -45,7 +47,8 @@ final class SecureTemplateProcessIT {
         }
         assertEquals(Set.of(names.split(" ", -1)), given, task);
 
-        String role = stack.get(task).at("/Properties/ExecutionRoleArn/Fn::GetAtt/0").asText();
+        String role =
+                stack.get(task).at("/Properties/ExecutionRoleArn/Fn::GetAtt/0").asText();
         Set<String> readable = new TreeSet<>();
         for (JsonNode resource : stack.get(role).findValues("Resource")) {
             if (resource.isArray()) {

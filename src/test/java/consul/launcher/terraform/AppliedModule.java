@@ -1,4 +1,7 @@
 package consul.launcher.terraform;
+
+import static consul.launcher.testkit.Unchecked.io;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Unchecked;
@@ -11,7 +14,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import static consul.launcher.testkit.Unchecked.io;
 
 /// The module's resources with default inputs, as the first run of `terraform test` applies them to the mock provider.
 final class AppliedModule {
@@ -92,7 +94,11 @@ final class AppliedModule {
     }
 
     List<String> command(String agent) {
-        return container(agent).get("command").valueStream().map(JsonNode::asText).toList();
+        return container(agent)
+                .get("command")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /// The container's variables as ECS sets them, secrets included.
@@ -138,6 +144,7 @@ final class AppliedModule {
     }
 
     private static String sourceOf(JsonNode version) {
-        return version.get("secret_id").asText() + ":::" + version.get("version_id").asText();
+        return version.get("secret_id").asText() + ":::"
+                + version.get("version_id").asText();
     }
 }

@@ -1,20 +1,21 @@
 package consul.launcher.terraform;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import consul.launcher.operator.aws.S3Bucket;
-import consul.launcher.testkit.Unchecked;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import consul.launcher.operator.aws.S3Bucket;
+import consul.launcher.testkit.Unchecked;
 import java.net.URL;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Finds the IAM actions that the launcher's code needs.
 final class AwsCalls {
@@ -59,7 +60,8 @@ final class AwsCalls {
 
     private static String ec2Action() {
         String source = Unchecked.read(EC2_API);
-        assertFalse(Pattern.compile("Action=(?!\" \\+ ACTION\\))").matcher(source).find(), "a second action of EC2");
+        assertFalse(
+                Pattern.compile("Action=(?!\" \\+ ACTION\\))").matcher(source).find(), "a second action of EC2");
         Matcher constant = Pattern.compile(" ACTION = \"(\\w+)\"").matcher(source);
         assertTrue(constant.find());
         return "ec2:" + constant.group(1);

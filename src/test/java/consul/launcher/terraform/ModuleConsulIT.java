@@ -1,19 +1,20 @@
 package consul.launcher.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.S3Server;
+import consul.launcher.testkit.SecureChecks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import consul.launcher.testkit.SecureChecks;
 
 /// Real agents, started with the command, environment and secrets of the module's task definitions.
 final class ModuleConsulIT {
@@ -40,7 +41,8 @@ final class ModuleConsulIT {
 
             for (LocalAgent.Spec server : servers) {
                 LocalCluster.until(
-                        () -> "the launch hook to be completed: " + cluster.agent(server.id()).logTail(),
+                        () -> "the launch hook to be completed: "
+                                + cluster.agent(server.id()).logTail(),
                         () -> !cluster.ec2().groupWaitsFor(server.id()));
             }
         }
@@ -49,7 +51,8 @@ final class ModuleConsulIT {
     /// Gives the mock the module's autoscaling group, with its hooks and tags.
     private List<LocalAgent.Spec> launchGroup(Ec2Mock ec2) {
         String name = module.group().get("name").asText();
-        ec2.command("group", "name=%s,launch=%s,termination=%s".formatted(name, hook("LAUNCHING"), hook("TERMINATING")));
+        ec2.command(
+                "group", "name=%s,launch=%s,termination=%s".formatted(name, hook("LAUNCHING"), hook("TERMINATING")));
         List<String> tags = new ArrayList<>(List.of("tag:aws:autoscaling:groupName=" + name));
         for (JsonNode tag : module.group().get("tag")) {
             tags.add("tag:" + tag.get("key").asText() + "=" + tag.get("value").asText());

@@ -1,4 +1,8 @@
 package consul.launcher.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import consul.launcher.testkit.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,8 +11,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /// The module under Terraform's own checks.
 final class ModuleProcessIT {

@@ -1,13 +1,15 @@
 package consul.launcher.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// What a role of the module may do. It reads unconditional `Allow` statements of inline policies, and fails on
 /// anything else.
@@ -23,7 +25,8 @@ record RolePolicy(List<JsonNode> statements) {
         List<JsonNode> statements = new ArrayList<>();
         for (JsonNode attached : module.resources().findParents("role")) {
             if (attached.get("role").equals(role.get("name"))) {
-                JsonNode policy = AppliedModule.parse(attached.required("policy").asText());
+                JsonNode policy =
+                        AppliedModule.parse(attached.required("policy").asText());
                 policy.required("Statement").forEach(statements::add);
             }
         }
@@ -51,7 +54,8 @@ record RolePolicy(List<JsonNode> statements) {
     private static boolean matches(JsonNode wildcards, String text) {
         return wildcards
                 .valueStream()
-                .map(each -> Pattern.quote(each.asText()).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"))
+                .map(each ->
+                        Pattern.quote(each.asText()).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"))
                 .anyMatch(text::matches);
     }
 }

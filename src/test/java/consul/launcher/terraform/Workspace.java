@@ -1,10 +1,12 @@
 package consul.launcher.terraform;
+
+import static consul.launcher.testkit.Unchecked.io;
+
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import static consul.launcher.testkit.Unchecked.io;
 
 /// A copy of the module, and the tools to run on it. They get no credentials and no way out: providers come from a
 /// directory, and proxy and metadata endpoint are [Command]'s dead ends.

@@ -80,8 +80,13 @@ public final class Main {
     /// Plays several at once, since each mostly waits.
     private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
+        // Its figure is mostly the start of one JVM, which must not compete with those of other clusters.
+        List<Run> alone =
+                runs.stream().filter(run -> run.scenario() == Scenario.SECURE).toList();
+        alone.forEach(run -> results.put(run, play(run, launcher, consul, directory, System.out)));
+        List<Run> others = runs.stream().filter(run -> !alone.contains(run)).toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
-            for (Run run : runs) {
+            for (Run run : others) {
                 threads.execute(() -> {
                     ByteArrayOutputStream text = new ByteArrayOutputStream();
                     PrintStream out = runs.size() == 1 ? System.out : new PrintStream(text, true, UTF_8);

@@ -202,6 +202,7 @@ final class SecureDrill {
     }
 
     private void checkApplications() {
+        stage.until("all servers to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
         checks().applicationRegistersAndResolves();
         checks().requestsWithoutTokenAreRefused();
         stage.note("an application registers at the client, and a write without a token is refused");
