@@ -307,6 +307,8 @@
                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                         <!-- Off: a doc comment may be its @param alone; the other way to split a string needs Guava. -->
                         <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=consul.launcher -XepOpt:NullAway:JSpecifyMode=true</arg>
+                        <!-- The compiler ends before the JVM's second JIT compiler pays off. -->
+                        <arg>-J-XX:TieredStopAtLevel=1</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                         <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -479,7 +481,8 @@
                     </execution>
                 </executions>
                 <configuration>
-                    <argLine>${test.jvm}</argLine>
+                    <!-- These tests mostly wait, and what they start needs the cores. -->
+                    <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <redirectTestOutputToFile>true</redirectTestOutputToFile>
                     <!-- They wait for processes most of the time, so classes run side by side, the longest first. -->

@@ -20,8 +20,15 @@ final class AppliedModule {
 
     private static final Pattern RESOURCE = Pattern.compile("(?m)^resource \"(\\w+)\" \"(\\w+)\"");
 
-    /// Added to the copy of the module. Ephemeral values are in no plan or state, but a provisioner gets them.
-    private static final String PROBE = """
+    private static @Nullable AppliedModule shared;
+
+    private final JsonNode resources;
+    private final JsonNode ephemeral;
+
+    private AppliedModule(Workspace workspace) {
+        Path module = workspace.module();
+        // Added to the copy of the module. Ephemeral values are in no plan or state, but a provisioner gets them.
+        String probe = """
             resource "terraform_data" "probe" {
               provisioner "local-exec" {
                 command = "printenv RESOURCES >resources.json && printenv EPHEMERAL >ephemeral.json"
@@ -31,16 +38,7 @@ final class AppliedModule {
                 }
               }
             }
-            """;
-
-    private static @Nullable AppliedModule shared;
-
-    private final JsonNode resources;
-    private final JsonNode ephemeral;
-
-    private AppliedModule(Workspace workspace) {
-        Path module = workspace.module();
-        String probe = PROBE.formatted(allResources(module));
+            """.formatted(allResources(module));
         io(() -> Files.writeString(module.resolve("probe.tf"), probe));
         workspace.init(module);
         workspace.run(module, "terraform", "test", "-no-color");
