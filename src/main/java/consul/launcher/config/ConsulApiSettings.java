@@ -68,7 +68,7 @@ public record ConsulApiSettings(
 
     /// Reads the variables, but not the files that they name: a token is often created by the agent that is to start.
     public static ConsulApiSettings from(Environment environment) {
-        SecuritySettings security = new SecuritySettings(environment);
+        SecuritySettings security = SecuritySettings.from(environment);
         // A token is never sent in plain text because CONSUL_HTTP_SSL is mistyped.
         boolean hasToken = environment.hasEitherForm(Variables.CONSUL_HTTP_TOKEN) || security.managesAcls();
         boolean requiresTls = environment.valueOrSafe(Variables.CONSUL_HTTP_SSL, hasToken);

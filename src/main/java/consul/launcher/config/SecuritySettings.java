@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The variables that turn ACLs and TLS on. Each call reads the `_FILE` files again, since secrets rotate.
@@ -35,6 +37,13 @@ public record SecuritySettings(Environment environment) {
 
     private static final String UUID_FORM = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
     private static final String NEW_TOKEN = "make one by: uuidgen";
+
+    /// Keeps only the variables for secrets.
+    static SecuritySettings from(Environment environment) {
+        Map<String, String> variables = new HashMap<>(environment.variables());
+        variables.keySet().retainAll(SecretSettings.names(environment));
+        return new SecuritySettings(new Environment(variables));
+    }
 
     /// Whether variables turn ACLs on. Otherwise the agent's and the default token reach Consul as they are.
     public boolean managesAcls() {
