@@ -25,7 +25,8 @@ is_jdk25() {
     [[ -x $1/bin/javac && -r $1/release ]] && grep -q '^JAVA_VERSION="25[."]' "$1/release"
 }
 
-# Prints the home of a JDK 25: JAVA_HOME if it is one, else the one on PATH, else where packages install it.
+# Prints the home of a JDK 25: JAVA_HOME if it is one, else the one on PATH, else where packages or bin/lib/jdk
+# install it.
 find_jdk25() {
     local javac home
     local candidates=()
@@ -35,7 +36,7 @@ find_jdk25() {
         candidates+=("${javac%/bin/javac}")
     fi
     candidates+=(/usr/lib/jvm/*25* /opt/java/* "$HOME"/.sdkman/candidates/java/25* "$HOME"/.jdks/*25*
-        /Library/Java/JavaVirtualMachines/*25*/Contents/Home)
+        /Library/Java/JavaVirtualMachines/*25*/Contents/Home "$PWD/.local/jdk/lib/jvm")
     for home in "${candidates[@]}"; do
         if is_jdk25 "$home"; then
             printf '%s\n' "$home"
@@ -50,7 +51,9 @@ find_jdk25() {
 prepare_maven() {
     local jdk
     command -v mvn >/dev/null || fail "Maven isn't on PATH; install Maven 3.8.7 or newer (Debian: apt-get install maven)"
-    jdk=$(find_jdk25) || fail "no JDK 25 found in JAVA_HOME, on PATH or in the usual places; install one, for example Eclipse Temurin 25, and set JAVA_HOME to it"
+    jdk=$(bin/lib/jdk) || exit
+    # By this variable Maven finds a JDK outside the usual places.
+    export JAVA25_HOME=$jdk
     [[ -n ${JAVA_HOME:-} ]] || export JAVA_HOME=$jdk
     # Maven's own libraries make newer JVMs warn.
     if is_jdk25 "$JAVA_HOME"; then
