@@ -3,6 +3,7 @@
 
 # debian_download RELEASE DIRECTORY PACKAGE…: downloads the packages' files of that release into the directory, with all
 # that they depend on if the first package is --with-dependencies. RELEASE "own" is this machine's release.
+# DEBIAN_ARCHITECTURE names another architecture than this machine's.
 debian_download() {
     local release=$1 directory=$2
     shift 2
@@ -37,6 +38,9 @@ debian_download() {
         -o "Acquire::Languages=none"
         -o "Acquire::Retries=3"
     )
+    if [[ -n ${DEBIAN_ARCHITECTURE:-} ]]; then
+        options+=(-o "APT::Architecture=$DEBIAN_ARCHITECTURE" -o "APT::Architectures=$DEBIAN_ARCHITECTURE")
+    fi
     if ! (
         cd "$scratch" && apt-get "${options[@]}" update &&
             if [[ $1 == --with-dependencies ]]; then
