@@ -1,5 +1,5 @@
 # A Consul cluster as on ECS, on one machine: three servers and a client, each in a container of the launcher's image that
-# asks EC2's metadata service who it is, at the address that it has on EC2. docs/image.md explains it; bin/compose-test
+# asks EC2's metadata service who it is, at the address that it has on EC2. docs/compose.md explains it; bin/compose-test
 # runs and checks it. Works with "docker compose" and with docker-compose 1.29.
 #
 #   docker compose up -d                                      the cluster; its web UI is http://localhost:8500

@@ -174,7 +174,7 @@ public final class Variables {
     public static final Variable<LeaveMode> CONSUL_LEAVE = declare(
                     "CONSUL_LEAVE", ValueTypes.oneOf(LeaveMode.class), Part.AGENT)
             .byDefault("auto")
-            .meaning("[whether an agent leaves](operations.md#leaving) when it stops")
+            .meaning("[whether an agent leaves](stopping.md#leaving) when it stops")
             .addTo(ALL);
 
     public static final Variable<String> AWS_REGION = declare("AWS_REGION", ValueTypes.REGION, Part.AGENT)
@@ -345,7 +345,7 @@ public final class Variables {
 
     public static final Variable<SnapshotSettings.Location> CONSUL_SNAPSHOT_URL = declare(
                     "CONSUL_SNAPSHOT_URL", ValueTypes.SNAPSHOT_LOCATION, Part.SNAPSHOT)
-            .meaning("where [snapshots](recovery.md#snapshots) are kept: `s3://bucket/prefix`, `file:///path`")
+            .meaning("where [snapshots](snapshots.md) are kept: `s3://bucket/prefix`, `file:///path`")
             .remedy("set it to s3://bucket/prefix, with ?sse=aws:kms behind it if uploads must say so, or to "
                     + "file:///path")
             .addTo(ALL);
@@ -386,7 +386,7 @@ public final class Variables {
 
     public static final Variable<String> CONSUL_LAUNCH_HOOK = declare(
                     "CONSUL_LAUNCH_HOOK", ValueTypes.HOOK_NAME, Part.HOOKS)
-            .meaning("the [lifecycle hook](operations.md#lifecycle-hooks) for new instances that a server "
+            .meaning("the [lifecycle hook](hooks.md) for new instances that a server "
                     + "completes")
             .remedy(HOOK_REMEDY)
             .addTo(ALL);
@@ -434,7 +434,7 @@ public final class Variables {
                     "CONSUL_HTTP_TOKEN", ValueTypes.ACL_TOKEN, Part.CONSUL_API)
             .secret()
             .withFileForm()
-            .meaning("[the launcher's own token](guide.md#secrets); it beats the file")
+            .meaning("[the launcher's own token](secrets.md); it beats the file")
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CACERT = declare("CONSUL_CACERT", ValueTypes.PATH, Part.CONSUL_API)

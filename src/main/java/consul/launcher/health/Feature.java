@@ -22,7 +22,7 @@ public enum Feature {
 
     /// What to do about a token that lacks rules.
     public static final String REMEDY =
-            "set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a token with the rules in " + Docs.page("guide.md");
+            "set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a token with the rules in " + Docs.page("secrets.md");
 
     private final String text;
 

@@ -48,7 +48,7 @@ final class GuidePageTest {
     }
 
     private static List<Path> pages() {
-        return Stream.concat(list(Path.of(".")).stream(), tree(Path.of("docs")).stream())
+        return Stream.of(list(Path.of(".")), list(Path.of("terraform")), tree(Path.of("docs"))).flatMap(List::stream)
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
     }

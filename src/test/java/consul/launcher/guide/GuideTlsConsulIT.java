@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The section "TLS" of docs/guide.md on three servers and a client. Commands, configuration and steps are read from
+/// docs/tls.md on three servers and a client. Commands, configuration and steps are read from
 /// the page.
 final class GuideTlsConsulIT {
 
@@ -31,7 +31,7 @@ final class GuideTlsConsulIT {
             LocalAgent.Spec.client("i-0dd00000000000254", "127.0.25.4"));
 
     private final RealConsul consul = RealConsul.find();
-    private final String section = section();
+    private final String page = Unchecked.read(Path.of("docs/tls.md"));
 
     @TempDir
     private Path directory;
@@ -73,7 +73,7 @@ final class GuideTlsConsulIT {
     @Test
     void keepsALivingClusterWholeAfterEachRestart() {
         List<String> deployments = deployments();
-        assertFalse(deployments.isEmpty(), section);
+        assertFalse(deployments.isEmpty(), page);
         assertEquals(configuration(), deployments.getLast());
         for (LocalAgent.Spec spec : AGENTS) {
             start(spec, "{}");
@@ -120,7 +120,7 @@ final class GuideTlsConsulIT {
 
     /// The configuration for each row of the page's table, whose head names the keys.
     private List<String> deployments() {
-        List<String> table = section.lines()
+        List<String> table = page.lines()
                 .dropWhile(line -> !line.startsWith("| deployment "))
                 .filter(line -> line.startsWith("| "))
                 .toList();
@@ -146,12 +146,8 @@ final class GuideTlsConsulIT {
     }
 
     private String block(int index) {
-        return section.split("```\\w*\n", -1)[2 * index + 1];
+        return page.split("```\\w*\n", -1)[2 * index + 1];
     }
 
-    private static String section() {
-        String page = Unchecked.read(Path.of("docs/guide.md"));
-        int start = page.indexOf("\n## TLS\n");
-        return page.substring(start, page.indexOf("\n## ", start + 1));
-    }
+    
 }

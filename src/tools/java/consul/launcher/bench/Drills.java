@@ -11,7 +11,7 @@ import java.util.List;
 record Drills(Path root, RealConsul consul) {
 
     private static final List<String> SCENARIOS =
-            List.of("move", "move-five", "rolling-restart", "majority", "restored");
+            List.of("move", "move-five", "rolling-restart", "majority", "restored", "secure");
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     String measure() {
@@ -22,7 +22,9 @@ record Drills(Path root, RealConsul consul) {
                 .exits(0)
                 .stdout();
         StringBuilder text = new StringBuilder("""
-                Scenarios of `bin/drill` under continuous writes, one run each, with %s.
+                Scenarios of `bin/drill` under continuous writes, one run each, with %s. The move and the
+                restart have Consul's default timing. The others have `raft_multiplier` 1 and a confirmation time of 10 s
+                (default: 60 s), and the mock says `terminated` after 5 s (EC2: 30 to 60 s).
 
                 | scenario | result |
                 |---|---|

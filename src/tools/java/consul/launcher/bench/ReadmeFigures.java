@@ -1,4 +1,5 @@
 package consul.launcher.bench;
+import java.util.Locale;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -6,26 +7,36 @@ import java.util.regex.Pattern;
 /// The figures in README.md, which are taken from docs/benchmarks.md.
 public final class ReadmeFigures {
 
-    private static final Pattern PLACE = Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)");
+    private static final Pattern PLACE = Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
 
     private ReadmeFigures() {}
 
     /// The README with the figures of these benchmarks.
     public static String update(String readme, String benchmarks) {
-        String text = "Consul runs after " + figure(benchmarks, "\\| launcher, supervising[^|]*") + " ms instead of "
-                + figure(benchmarks, "\\| script, IMDSv2 *")
-                + " ms with `curl`. Beside Consul the launcher takes "
-                + figure(benchmarks, "\\| resident \\(RSS\\) *") + " MB of memory, or none with"
-                + " `CONSUL_LAUNCHER_MODE=exec`.";
-        return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(text));
-    }
+        String firstWrite = "\\| script \\| launcher \\| ratio \\|\n.*\n\\| ";
+ String restart = "`rolling-restart` .*longest time without a write";
+ String table = String.format(Locale.ROOT, """
 
-    /// The first number of the row that begins so.
-    private static long figure(String benchmarks, String row) {
-        Matcher found = Pattern.compile(row + "\\| ([\\d.]+)").matcher(benchmarks);
-        if (!found.find()) {
-            throw new IllegalStateException("no row in docs/benchmarks.md begins with " + row);
-        }
-        return Math.round(Double.parseDouble(found.group(1)));
-    }
+
+                | | the script | consul-launcher |
+                |---|---|---|
+                | new cluster: first write by a client that started early | %.0f s | %.0f s |
+                | deployment: longest time without a write | %.1f s | %.1f s |
+                | two of three servers lost: a leader again | when a person acts | %.0f s |
+                | until Consul's process runs | %.0f ms | %.0f ms |
+                | memory beside Consul | an init's | %.0f MB, and %.0f MB more while its operator runs |
+
+                """,
+ figure(benchmarks, firstWrite), figure(benchmarks, firstWrite + "[^|]*\\| "),
+ figure(benchmarks, restart + ", with the script: "), figure(benchmarks, restart + ": "),
+ figure(benchmarks, "`majority` \\| leader after the loss: "),
+ figure(benchmarks, "\\| script, IMDSv2 \\| "), figure(benchmarks, "\\| launcher, supervising[^|]*\\| "),
+ figure(benchmarks, "\\| resident \\(RSS\\) .*\\| "), figure(benchmarks, "The operator has "));
+ return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table)); }
+
+ /// The number behind the first match of a regular expression.
+ private static double figure(String benchmarks, String before) {
+ Matcher found = Pattern.compile(before + "([\\d.]+)").matcher(benchmarks);
+ if (!found.find()) { throw new IllegalStateException("docs/benchmarks.md has no figure behind " + before); }
+ return Double.parseDouble(found.group(1)); }
 }
