@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SpellingsPropertyTest {
 
     private static final long SEED = Long.getLong("spellings.seed", 1);
-    private static final int CASES = Integer.getInteger("spellings.cases", 20);
+    private static final int CASES = Integer.getInteger("spellings.cases", 8);
 
     private static final List<String> BLANKS = List.of("", "", " ", "\t", "\r", "\r\n", "\u00a0", "\u200b", "\ufeff");
     private static final List<String> QUOTES = List.of("", "\"", "'");

@@ -1,4 +1,5 @@
 package consul.launcher.demo;
+import org.junit.jupiter.api.Order;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The program behind `bin/demo`, as a process.
+@Order(7)
 final class DemoConsulIT {
 
     @TempDir

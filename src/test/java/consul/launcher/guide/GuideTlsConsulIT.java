@@ -1,4 +1,5 @@
 package consul.launcher.guide;
+import org.junit.jupiter.api.Order;
 
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// docs/tls.md on three servers and a client. Commands, configuration and steps are read from
 /// the page.
+@Order(8)
 final class GuideTlsConsulIT {
 
     private static final List<String> SERVERS = List.of("127.0.25.1", "127.0.25.2", "127.0.25.3");
