@@ -30,6 +30,8 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- What runs: the jar, its libraries, the starter. bin/ and the image take it from here. -->
         <launcher.directory>${project.build.directory}/launcher</launcher.directory>
+        <!-- Leaves out that directory's Java runtime and AOT caches. The image has its own. -->
+        <training.skip>false</training.skip>
         <!-- The libraries in lib/aws, which only the operator uses. -->
         <aws.groups>software.amazon,org.reactivestreams</aws.groups>
         <!-- The image: what Dockerfile.base made, and what it becomes; docker:// is the local engine. bin/image sets them. -->
@@ -459,6 +461,18 @@
                                 <chmod perm="755">
                                     <fileset dir="${launcher.directory}" includes="consul-launcher *.sh"/>
                                 </chmod>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>train</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${training.skip}</skip>
+                            <target>
                                 <exec executable="${project.basedir}/bin/lib/train-aot" failonerror="true">
                                     <arg value="train"/>
                                 </exec>
