@@ -386,8 +386,7 @@ public final class Variables {
 
     public static final Variable<String> CONSUL_LAUNCH_HOOK = declare(
                     "CONSUL_LAUNCH_HOOK", ValueTypes.HOOK_NAME, Part.HOOKS)
-            .meaning("the [lifecycle hook](hooks.md) for new instances that a server "
-                    + "completes")
+            .meaning("the [lifecycle hook](hooks.md) for new instances that a server " + "completes")
             .remedy(HOOK_REMEDY)
             .addTo(ALL);
 

@@ -1,4 +1,8 @@
 package consul.launcher.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,8 +11,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Each `consul-launcher` command in the docs is one that the launcher's help has, with its options.
 final class DocumentedCommandsTest {

@@ -48,7 +48,8 @@ final class GuidePageTest {
     }
 
     private static List<Path> pages() {
-        return Stream.of(list(Path.of(".")), list(Path.of("terraform")), tree(Path.of("docs"))).flatMap(List::stream)
+        return Stream.of(list(Path.of(".")), list(Path.of("terraform")), tree(Path.of("docs")))
+                .flatMap(List::stream)
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
     }

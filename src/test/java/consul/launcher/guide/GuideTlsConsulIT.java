@@ -1,5 +1,4 @@
 package consul.launcher.guide;
-import org.junit.jupiter.api.Order;
 
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -150,6 +150,4 @@ final class GuideTlsConsulIT {
     private String block(int index) {
         return page.split("```\\w*\n", -1)[2 * index + 1];
     }
-
-    
 }

@@ -1,4 +1,5 @@
 package consul.launcher.arm64;
+
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
@@ -19,7 +20,10 @@ public final class Main {
     public static void main(String[] args) {
         Path launcher = Path.of(args[0]);
         Path java = launcher.resolveSibling("runtime/bin/java");
-        String properties = Command.of(java, "-XshowSettings:properties", "-version").run().exits(0).stderr();
+        String properties = Command.of(java, "-XshowSettings:properties", "-version")
+                .run()
+                .exits(0)
+                .stderr();
         check("the JVM is one for aarch64", properties.contains("os.arch = aarch64"));
         var consul = new RealConsul(Path.of(args[1]));
         try (var cluster = new LocalCluster(launcher, consul, Path.of(args[2]), List.of(SERVER.address()))) {
@@ -45,7 +49,9 @@ public final class Main {
     }
 
     private static void await(LocalAgent server, String claim, String logLine) {
-        LocalCluster.until(server::log, () -> server.log().contains(logLine) || !server.process().isAlive());
+        LocalCluster.until(
+                server::log,
+                () -> server.log().contains(logLine) || !server.process().isAlive());
         if (!server.log().contains(logLine)) {
             System.out.println(server.log());
         }

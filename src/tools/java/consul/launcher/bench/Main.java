@@ -72,8 +72,8 @@ public final class Main {
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";
             System.out.println(section);
             // The docs have the figures alone.
- String withoutGoal = section.replaceAll("Goal: .*\n", "").replace("\n\n\n", "\n\n");
- Files.writeString(document, replaced(Files.readString(document), part, withoutGoal));
+            String withoutGoal = section.replaceAll("Goal: .*\n", "").replace("\n\n\n", "\n\n");
+            Files.writeString(document, replaced(Files.readString(document), part, withoutGoal));
         }
         Path readme = Path.of(args[2], "README.md");
         Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document)));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -63,7 +64,7 @@ final class Memory {
                             Samples.text(perMinute, 0),
                             Samples.text(percent, 2),
                             operator.text(0));
-            return text + Main.goal("resident", Math.max(late, last), 60, " MB");
+            return text + Main.goal("resident", Collections.max(List.of(early, late, last)), 60, " MB");
         }
     }
 

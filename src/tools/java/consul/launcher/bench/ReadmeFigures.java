@@ -1,21 +1,24 @@
 package consul.launcher.bench;
-import java.util.Locale;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The figures in README.md, which are taken from docs/benchmarks.md.
 public final class ReadmeFigures {
 
-    private static final Pattern PLACE = Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
+    private static final Pattern PLACE =
+            Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
 
     private ReadmeFigures() {}
 
     /// The README with the figures of these benchmarks.
     public static String update(String readme, String benchmarks) {
         String firstWrite = "\\| script \\| launcher \\| ratio \\|\n.*\n\\| ";
- String restart = "`rolling-restart` .*longest time without a write";
- String table = String.format(Locale.ROOT, """
+        String restart = "`rolling-restart` .*longest time without a write";
+        String table = String.format(
+                Locale.ROOT,
+                """
 
 
                 | | the script | consul-launcher |
@@ -27,16 +30,24 @@ public final class ReadmeFigures {
                 | memory beside Consul | an init's | %.0f MB, and %.0f MB more while its operator runs |
 
                 """,
- figure(benchmarks, firstWrite), figure(benchmarks, firstWrite + "[^|]*\\| "),
- figure(benchmarks, restart + ", with the script: "), figure(benchmarks, restart + ": "),
- figure(benchmarks, "`majority` \\| leader after the loss: "),
- figure(benchmarks, "\\| script, IMDSv2 \\| "), figure(benchmarks, "\\| launcher, supervising[^|]*\\| "),
- figure(benchmarks, "\\| resident \\(RSS\\) .*\\| "), figure(benchmarks, "The operator has "));
- return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table)); }
+                figure(benchmarks, firstWrite),
+                figure(benchmarks, firstWrite + "[^|]*\\| "),
+                figure(benchmarks, restart + ", with the script: "),
+                figure(benchmarks, restart + ": "),
+                figure(benchmarks, "`majority` \\| leader after the loss: "),
+                figure(benchmarks, "\\| script, IMDSv2 \\| "),
+                figure(benchmarks, "\\| launcher, supervising[^|]*\\| "),
+                figure(benchmarks, "\\| resident \\(RSS\\) \\|  "),
+                figure(benchmarks, "The operator has "));
+        return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
+    }
 
- /// The number behind the first match of a regular expression.
- private static double figure(String benchmarks, String before) {
- Matcher found = Pattern.compile(before + "([\\d.]+)").matcher(benchmarks);
- if (!found.find()) { throw new IllegalStateException("docs/benchmarks.md has no figure behind " + before); }
- return Double.parseDouble(found.group(1)); }
+    /// The number behind the first match of a regular expression.
+    private static double figure(String benchmarks, String before) {
+        Matcher found = Pattern.compile(before + "([\\d.]+)").matcher(benchmarks);
+        if (!found.find()) {
+            throw new IllegalStateException("docs/benchmarks.md has no figure behind " + before);
+        }
+        return Double.parseDouble(found.group(1));
+    }
 }
