@@ -37,7 +37,7 @@ public final class ReadmeFigures {
                 figure(benchmarks, "`majority` \\| leader after the loss: "),
                 figure(benchmarks, "\\| script, IMDSv2 \\| "),
                 figure(benchmarks, "\\| launcher, supervising[^|]*\\| "),
-                figure(benchmarks, "\\| resident \\(RSS\\) \\|  "),
+                figure(benchmarks, "\\| resident \\(RSS\\) \\| "),
                 figure(benchmarks, "The operator has "));
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
     }
