@@ -2,6 +2,7 @@
 
 import json
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -14,7 +15,8 @@ class TemplateLoader(yaml.SafeLoader):
     """Reads CloudFormation's short forms, such as !Ref, as the long ones."""
 
 
-def long_form(loader, name, node):
+def long_form(loader: TemplateLoader, name: str, node: Any) -> dict[str, object]:
+    value: object
     if isinstance(node, yaml.ScalarNode):
         value = loader.construct_scalar(node)
     elif isinstance(node, yaml.SequenceNode):
@@ -29,7 +31,7 @@ def long_form(loader, name, node):
 TemplateLoader.add_multi_constructor("!", long_form)
 
 
-def files_in(directory):
+def files_in(directory: str | Path) -> list[Path]:
     """Leaves out hidden files, editors' backups and subdirectories. A single file stands for itself."""
     path = Path(directory)
     if path.is_file():
@@ -37,7 +39,7 @@ def files_in(directory):
     return sorted(file for file in path.iterdir() if not (file.is_dir() or file.name.startswith(".") or file.name.endswith("~")))
 
 
-def load(file):
+def load(file: Path) -> dict[str, Any]:
     """The object that a file holds."""
     try:
         text = file.read_bytes().decode("utf-8")
@@ -50,7 +52,8 @@ def load(file):
     except json.JSONDecodeError as error:
         raise Unreadable(json_fault(error)) from error
     except yaml.MarkedYAMLError as error:
-        raise Unreadable(f"line {error.problem_mark.line + 1}: {error.problem}") from error
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        raise Unreadable(f"line {line}: {error.problem}") from error
     except yaml.reader.ReaderError as error:
         line = text.count("\n", 0, error.position) + 1
         raise Unreadable(f"line {line}: {error.reason}") from error
@@ -59,7 +62,7 @@ def load(file):
     return content
 
 
-def json_fault(error):
+def json_fault(error: json.JSONDecodeError) -> str:
     before, rest = error.doc[: error.pos].rstrip(), error.doc[error.pos :]
     # Python points behind the comma, and since 3.13 at it.
     if (before.endswith(",") and rest.startswith(("}", "]", ","))) or "trailing comma" in error.msg:

@@ -1,19 +1,20 @@
 """Works out what a CloudFormation template creates for given parameters, as far as that can be told without AWS."""
 
 import re
+from typing import Any
 
 NO_VALUE = "AWS::NoValue"
 
 
-def resources(template, given):
+def resources(template: dict[str, Any], given: dict[str, str]) -> dict[str, Any]:
     """The resources whose condition holds. What only AWS knows, such as an ARN, is left as its logical name."""
     described = template.get("Parameters", {})
     parameters = {name: each["Default"] for name, each in described.items() if "Default" in each} | given
 
-    def holds(condition):
-        return value_of(template["Conditions"][condition])
+    def holds(condition: str) -> bool:
+        return bool(value_of(template["Conditions"][condition]))
 
-    def value_of(value):
+    def value_of(value: Any) -> Any:
         match value:
             case {"Ref": name}:
                 return parameters.get(name, name)
