@@ -219,7 +219,7 @@ public final class SetupPlanner {
             boolean isUsed =
                     secrets.tlsFiles().stream().anyMatch(pem -> pem.key().equals(name));
             if (!isUsed && ConfigFile.isOwn(directory.resolve(name))) {
-                steps.add(SetupStep.remove(directory.resolve(name), "whose variable is no longer set"));
+                steps.add(SetupStep.remove(directory.resolve(name), "which this agent doesn't use"));
             }
         }
     }

@@ -46,6 +46,11 @@ record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
         draft.diagnostics()
                 .problems()
                 .addAll(security.read(Variables.CONSUL_ACL_DEFAULT_TOKEN).problems());
+        if (!security.hasManagementToken()) {
+            draft.diagnostics()
+                    .warn(
+                            "this server creates no token: set CONSUL_ACL_MANAGEMENT_TOKEN, unless the cluster has its tokens");
+        }
         Optional<String> management = draft.value(security.read(Variables.CONSUL_ACL_MANAGEMENT_TOKEN));
         if (management.isEmpty()) {
             return;

@@ -44,8 +44,7 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
         if (key.equals("acl.tokens.default")
                 && agent.isServer()
                 && context.settings().security().managesAcls()) {
-            diagnostics.note(
-                    variable + " is for the clients: on a server, everybody who reaches the API would have it");
+            diagnostics.note(variable + " is created by the leader for the clients; a server doesn't use it itself");
             return false;
         }
         return agent.takesFromVariable(key, variable, diagnostics);

@@ -93,6 +93,13 @@ final class SecureSettingsTest {
     }
 
     @Test
+    void warnsThatNoTokenIsCreatedWithoutAManagementToken() {
+        variables.remove(MANAGEMENT);
+        variables.put("CONSUL_ACL_POLICY", "deny");
+        plan().starts().says("creates no token", MANAGEMENT);
+    }
+
+    @Test
     void leavesOutWhatTheUserSetsUnderAnyName() throws IOException {
         Files.writeString(home.resolve("a.hcl"), "verify_incoming = false\nacl { default_policy = \"allow\" }");
         JsonNode config = written("2.0.0");

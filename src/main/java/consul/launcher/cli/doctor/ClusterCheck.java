@@ -24,11 +24,12 @@ record ClusterCheck(ConsulClient agent, DoctorReport report) {
         if (role == AgentRole.SERVER) {
             checkMembers();
         }
+        boolean lacksToken = false;
         if (settings.security().managesAcls()) {
-            checkTokensOfVariables();
+            lacksToken = reportUnknownTokens();
         }
         Set<Feature> features = Feature.of(role, settings);
-        if (!features.isEmpty()) {
+        if (!features.isEmpty() && !lacksToken) {
             checkToken(features);
         }
         if (features.contains(Feature.RECOVERY) && settings.recovery().tag().isPresent()) {
@@ -42,15 +43,17 @@ record ClusterCheck(ConsulClient agent, DoctorReport report) {
         }
     }
 
-    private void checkTokensOfVariables() {
+    /// Returns whether the cluster lacks a token of the variables.
+    private boolean reportUnknownTokens() {
         ApiAnswer<List<Variable<String>>> answer = new AclClient(agent).unknown(SecuritySettings.TOKENS);
         if (answer instanceof ApiAnswer.Ok(List<Variable<String>> unknown)) {
             List<Problem> problems =
                     unknown.stream().map(AclClient::problemOfUnknown).toList();
             report.problemsOrOk("acl", problems, "the cluster knows the tokens in the variables");
-        } else {
-            report.skipped("acl", "the tokens can't be checked: " + answer.describe());
+            return !unknown.isEmpty();
         }
+        report.skipped("acl", "the tokens can't be checked: " + answer.describe());
+        return false;
     }
 
     private void checkToken(Set<Feature> features) {
