@@ -80,7 +80,7 @@ final class AwsIsolationProcessIT {
     }
 
     @Test
-    void givesNoContainerOfAScriptANetwork() {
+    void givesOnlyMavensContainerANetwork() {
         Pattern networked = Pattern.compile("(?m)^[^#\n]*docker (run|create|build) (?!--network none)");
         List<Path> unguarded = new ArrayList<>();
         for (Path file : files("bin")) {
@@ -89,7 +89,8 @@ final class AwsIsolationProcessIT {
                 unguarded.add(file);
             }
         }
-        assertEquals(List.of(), unguarded);
+        // It downloads the libraries, and runs neither the launcher nor Consul.
+        assertEquals(List.of(Path.of("bin/lib/jib-in-docker")), unguarded);
     }
 
     private static List<Path> files(String... directories) {
