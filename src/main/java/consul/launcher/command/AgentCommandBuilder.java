@@ -4,9 +4,12 @@ import static consul.launcher.command.ConsulOption.ADVERTISE;
 import static consul.launcher.command.ConsulOption.BOOTSTRAP_EXPECT;
 import static consul.launcher.command.ConsulOption.CLIENT;
 import static consul.launcher.command.ConsulOption.DISABLE_HOST_NODE_ID;
+import static consul.launcher.command.ConsulOption.DISCOVERY_MAX_STALE;
+import static consul.launcher.command.ConsulOption.DNS_CACHE;
 import static consul.launcher.command.ConsulOption.LEAVE_ON_TERMINATE;
 import static consul.launcher.command.ConsulOption.NODE;
 import static consul.launcher.command.ConsulOption.NODE_ID;
+import static consul.launcher.command.ConsulOption.RECONNECT_TIMEOUT;
 import static consul.launcher.command.ConsulOption.RETRY_INTERVAL;
 import static consul.launcher.command.ConsulOption.RETRY_JOIN;
 import static consul.launcher.command.ConsulOption.RETRY_MAX;
@@ -50,6 +53,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
         var node = new NodeFlags(agent, identity, host, keptName(), diagnostics);
         var network = new NetworkFlags(agent, identity, host, diagnostics);
         var join = new JoinFlags(agent, identity, network.advertisedAddress(), host.foundServers(), diagnostics);
+        var lookups = new LookupFlags(agent, host, diagnostics);
         return List.of(
                 requested(role::server).unless(SERVER),
                 requested(role::ui).unless(UI),
@@ -64,7 +68,10 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 automatic(join::retryInterval).unless(RETRY_INTERVAL, RETRY_MAX),
                 automatic(network::client).unless(CLIENT).thenNote("-client=0.0.0.0 by default not passed"),
                 automatic(node::meta),
-                requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()));
+                requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
+                requested(lookups::dnsCache).unless(DNS_CACHE),
+                requested(lookups::staleReads).unless(DISCOVERY_MAX_STALE),
+                requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT));
     }
 
     /// The node name that the agent keeps from its data.

@@ -17,7 +17,10 @@ enum ConsulOption {
     RETRY_JOIN("-retry-join", "retry_join"),
     RETRY_INTERVAL("-retry-interval", "retry_interval"),
     RETRY_MAX("-retry-max", "retry_max"),
-    LEAVE_ON_TERMINATE("leave_on_terminate");
+    LEAVE_ON_TERMINATE("leave_on_terminate"),
+    DNS_CACHE("dns_config.use_cache"),
+    DISCOVERY_MAX_STALE("discovery_max_stale"),
+    RECONNECT_TIMEOUT("advertise_reconnect_timeout");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
     private final List<String> names;

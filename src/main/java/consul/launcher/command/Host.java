@@ -3,6 +3,7 @@ package consul.launcher.command;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Facts about this machine that derived flags depend on.
 ///
@@ -12,10 +13,12 @@ import java.util.function.Predicate;
 /// @param name the host name
 /// @param data the agent's data directory
 /// @param foundServers the addresses that the launcher found by the tag, where Consul can't ask EC2 from here
+/// @param version of the Consul binary; asked only where a flag depends on it
 public record Host(
         Predicate<String> hasAddress,
         Predicate<String> hasCard,
         boolean hasNodeId,
         String name,
         Path data,
-        List<String> foundServers) {}
+        List<String> foundServers,
+        Supplier<ConsulVersion> version) {}

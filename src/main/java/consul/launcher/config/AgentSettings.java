@@ -1,5 +1,6 @@
 package consul.launcher.config;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,6 +18,8 @@ public record AgentSettings(
         Optional<Tag> tag,
         List<String> retryJoin,
         LeaveMode leave,
+        boolean staleLookups,
+        Optional<Duration> reconnectTimeout,
         Optional<Sourced<String>> region,
         boolean ecsTask,
         List<String> names,
@@ -31,6 +34,8 @@ public record AgentSettings(
     public static final String TAG_VALUE = Variables.TAG_VALUE.name();
     public static final String RETRY_JOIN = Variables.CONSUL_RETRY_JOIN.name();
     public static final String LEAVE = Variables.CONSUL_LEAVE.name();
+    public static final String STALE_LOOKUPS = Variables.CONSUL_STALE_LOOKUPS.name();
+    public static final String RECONNECT_TIMEOUT = Variables.CONSUL_RECONNECT_TIMEOUT.name();
 
     /// Stands for `AWS_DEFAULT_REGION` too, in faults.
     public static final String REGION = Variables.AWS_REGION.name();
@@ -60,9 +65,20 @@ public record AgentSettings(
                 readTag(environment),
                 retryJoin,
                 environment.valueOrSafe(Variables.CONSUL_LEAVE, LeaveMode.NEVER),
+                environment.valueOrDefault(Variables.CONSUL_STALE_LOOKUPS),
+                environment.value(Variables.CONSUL_RECONNECT_TIMEOUT),
                 AwsRegion.read(environment).value(),
                 environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
-                environment.present(SERVER, UI, BOOTSTRAP_EXPECT, TAG_KEY, TAG_VALUE, RETRY_JOIN, LEAVE),
+                environment.present(
+                        SERVER,
+                        UI,
+                        BOOTSTRAP_EXPECT,
+                        TAG_KEY,
+                        TAG_VALUE,
+                        RETRY_JOIN,
+                        LEAVE,
+                        STALE_LOOKUPS,
+                        RECONNECT_TIMEOUT),
                 problems.stream().map(problem -> fault(problem, environment)).toList(),
                 RetryJoinParser.warnings(retryJoin));
     }
@@ -95,7 +111,7 @@ public record AgentSettings(
         if (name.equals(TAG_KEY) || name.equals(TAG_VALUE)) {
             return environment.has(Variables.TAG_KEY) && environment.has(Variables.TAG_VALUE);
         }
-        return !name.equals(UI) && !name.equals(LEAVE);
+        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT).contains(name);
     }
 
     /// Other programs use `CONSUL_SERVER` for a server's address. Any other text may be a mistyped `true`.

@@ -54,6 +54,16 @@ public record SecuritySettings(Environment environment) {
         return environment.hasEitherForm(Variables.CONSUL_ACL_MANAGEMENT_TOKEN);
     }
 
+    /// The KV prefixes that the default token may read.
+    public List<String> readablePrefixes() {
+        return environment.value(Variables.CONSUL_ACL_DEFAULT_KV_READ).orElse(List.of());
+    }
+
+    /// Whether a server uses the default token. Otherwise it only creates it, since its API is open to the network.
+    public boolean serversUseDefaultToken() {
+        return !managesAcls() || environment.valueOrDefault(Variables.CONSUL_ACL_DEFAULT_ON_SERVERS);
+    }
+
     /// Whether these are the variables of a client that gets its certificate from a server.
     public boolean usesAutoEncrypt() {
         return environment.hasEitherForm(Variables.CONSUL_TLS_CA)

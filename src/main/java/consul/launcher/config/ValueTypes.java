@@ -57,6 +57,9 @@ final class ValueTypes {
     static final ValueType<List<String>> HOST_LIST =
             new ValueType<>(Syntax.WORDS, "hosts, separated by commas", "a.example,b.example", ValueTypes::hosts);
 
+    static final ValueType<List<String>> KEY_PREFIXES =
+            new ValueType<>(Syntax.WORDS, "prefixes, separated by commas", "config/,flags/", ValueTypes::keyPrefixes);
+
     static final ValueType<String> ACL_TOKEN =
             new ValueType<>(Syntax.SINGLE, "a token", "4d2f7a10-95c3-4b6e-8a01-c7e95b3d2f68", SecretParser::aclToken);
     static final ValueType<String> GOSSIP_KEY =
@@ -154,6 +157,25 @@ final class ValueTypes {
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into hosts: " + e.getMessage()));
         }
+    }
+
+    /// Consul's keys begin without a slash, and its rules have no wildcards, so such a prefix would allow nothing. The
+    /// other refused characters have a meaning in a policy's text, or in the list.
+    private static Reading<List<String>> keyPrefixes(Variable<?> source, String text) {
+        List<String> prefixes;
+        try {
+            prefixes = WordSplitter.splitList(text).stream()
+                    .filter(prefix -> !prefix.isEmpty())
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            return Reading.refused(source.problem("can't be split into prefixes: " + e.getMessage()));
+        }
+        for (String prefix : prefixes) {
+            if (prefix.startsWith("/") || !prefix.matches("[^*,\"\\\\${}\\p{Cc}]++")) {
+                return Reading.refused(source.problem("has '" + Typo.shown(prefix) + "', which is no prefix of keys"));
+            }
+        }
+        return Reading.of(prefixes);
     }
 
     private static Optional<Path> path(String text) {

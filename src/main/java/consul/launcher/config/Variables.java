@@ -177,6 +177,19 @@ public final class Variables {
             .meaning("[whether an agent leaves](stopping.md#leaving) when it stops")
             .addTo(ALL);
 
+    public static final Variable<Boolean> CONSUL_STALE_LOOKUPS = declare(
+                    "CONSUL_STALE_LOOKUPS", ValueTypes.BOOLEAN, Part.AGENT)
+            .byDefault("false")
+            .meaning("`true`: [lookups go on](availability.md#lookups) while servers are stopped or lost")
+            .addTo(ALL);
+
+    public static final Variable<Duration> CONSUL_RECONNECT_TIMEOUT = declare(
+                    "CONSUL_RECONNECT_TIMEOUT", ValueTypes.timeOfAtLeast(10), Part.AGENT)
+            .meaning("how long [a failed client](availability.md#a-client-that-vanishes) stays in the catalog;"
+                    + " without it 72 hours")
+            .remedy("set it to a time of at least 10s, for example 15m")
+            .addTo(ALL);
+
     public static final Variable<String> AWS_REGION = declare("AWS_REGION", ValueTypes.REGION, Part.AGENT)
             .meaning("region of the search by tag and of the AWS APIs; without it, from metadata")
             .remedy(REGION_REMEDY)
@@ -222,6 +235,19 @@ public final class Variables {
             .secret()
             .withFileForm()
             .meaning("`acl.tokens.default`")
+            .addTo(ALL);
+
+    public static final Variable<List<String>> CONSUL_ACL_DEFAULT_KV_READ = declare(
+                    "CONSUL_ACL_DEFAULT_KV_READ", ValueTypes.KEY_PREFIXES.requiringUtf8(), Part.SECRETS)
+            .meaning("servers only: the KV prefixes that [the default token](acl.md#tokens) may read")
+            .remedy("give prefixes such as config/, without a slash in front and without wildcards")
+            .addTo(ALL);
+
+    public static final Variable<Boolean> CONSUL_ACL_DEFAULT_ON_SERVERS = declare(
+                    "CONSUL_ACL_DEFAULT_ON_SERVERS", ValueTypes.BOOLEAN, Part.SECRETS)
+            .byDefault("false")
+            .meaning("`true`: a server uses the default token too, for [its own services and DNS]"
+                    + "(acl.md#servers-with-services-or-dns)")
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_ACL_REPLICATION_TOKEN = declare(

@@ -1,6 +1,7 @@
 package consul.launcher.launch;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import consul.launcher.command.ConsulVersion;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Reading;
 import consul.launcher.config.SecuritySettings;
@@ -42,10 +43,12 @@ record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
 
     private void planServer() {
         SecuritySettings security = settings.security();
-        // A server doesn't use the default token, but creates it.
-        draft.diagnostics()
-                .problems()
-                .addAll(security.read(Variables.CONSUL_ACL_DEFAULT_TOKEN).problems());
+        if (!security.serversUseDefaultToken()) {
+            // It creates that token all the same.
+            draft.diagnostics()
+                    .problems()
+                    .addAll(security.read(Variables.CONSUL_ACL_DEFAULT_TOKEN).problems());
+        }
         if (!security.hasManagementToken()) {
             draft.diagnostics()
                     .warn(

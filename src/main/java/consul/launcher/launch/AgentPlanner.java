@@ -2,6 +2,7 @@ package consul.launcher.launch;
 
 import consul.launcher.command.AgentCommandBuilder;
 import consul.launcher.command.AgentDefinition;
+import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.DefinitionCheck;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
@@ -149,7 +150,14 @@ final class AgentPlanner {
     private Host host(Path data, List<String> foundServers) {
         // If the file can't be checked, assume that it exists.
         boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
-        return new Host(interfaces::has, interfaces::isOnCard, hasNodeId, hostName(), data, foundServers);
+        return new Host(
+                interfaces::has,
+                interfaces::isOnCard,
+                hasNodeId,
+                hostName(),
+                data,
+                foundServers,
+                () -> ConsulVersion.askOrCurrent(context.runner()));
     }
 
     /// The name that Consul takes without `-node`; empty if it can't be read.

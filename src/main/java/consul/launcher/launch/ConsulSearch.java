@@ -1,5 +1,6 @@
 package consul.launcher.launch;
 
+import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
 import consul.launcher.config.ContainerSettings;

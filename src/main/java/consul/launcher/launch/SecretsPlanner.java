@@ -1,17 +1,17 @@
 package consul.launcher.launch;
 
 import consul.launcher.command.AgentDefinition;
+import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Environment;
 import consul.launcher.config.SecretSettings;
+import consul.launcher.config.Variable;
+import consul.launcher.config.Variables;
 import consul.launcher.container.GeneratedConfig;
 
 /// Turns the variables for secrets, ACLs and TLS into Consul's configuration. The user's configuration beats each key.
 /// A secret with a problem is left out.
 record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostics diagnostics) {
-
-    /// Assumed if the binary doesn't tell its version.
-    private static final ConsulVersion CURRENT = new ConsulVersion(2, 0);
 
     GeneratedConfig plan() {
         var config = new GeneratedConfig();
@@ -19,6 +19,7 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
         SecretSettings read = SecretSettings.read(environment, this::isPassed);
         diagnostics.problems().addAll(read.problems());
         config.secrets().addAll(read.secrets());
+        checkUseOfDefaultToken(environment);
 
         boolean usesAcls = context.settings().security().managesAcls();
         boolean usesTls = TlsPlanner.isAskedFor(environment);
@@ -30,7 +31,7 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
             return config;
         }
         var draft = new ConfigDraft(environment, agent, config, diagnostics);
-        ConsulVersion version = ConsulVersion.ask(context.runner()).orElse(CURRENT);
+        ConsulVersion version = ConsulVersion.askOrCurrent(context.runner());
         if (usesAcls) {
             new AclPlanner(context.settings(), version, draft).plan();
         }
@@ -40,10 +41,27 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
         return config;
     }
 
+    /// A wrong value ends the start: with a guess, applications would lose rights without a word.
+    private void checkUseOfDefaultToken(Environment environment) {
+        Variable<?> prefixes = Variables.CONSUL_ACL_DEFAULT_KV_READ;
+        diagnostics.problems().addAll(environment.read(prefixes).problems());
+        diagnostics
+                .problems()
+                .addAll(environment
+                        .read(Variables.CONSUL_ACL_DEFAULT_ON_SERVERS)
+                        .problems());
+        boolean writesPolicies =
+                agent.isServer() && context.settings().security().hasManagementToken();
+        if (environment.has(prefixes) && !writesPolicies) {
+            diagnostics.warn(
+                    prefixes + " has no effect here: set it on the servers, beside CONSUL_ACL_MANAGEMENT_TOKEN");
+        }
+    }
+
     private boolean isPassed(String key, String variable) {
         if (key.equals("acl.tokens.default")
                 && agent.isServer()
-                && context.settings().security().managesAcls()) {
+                && !context.settings().security().serversUseDefaultToken()) {
             diagnostics.note(variable + " is created by the leader for the clients; a server doesn't use it itself");
             return false;
         }

@@ -7,6 +7,7 @@ import static consul.launcher.config.Variables.CONSUL_TLS_VERIFY;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.Environment;
 import consul.launcher.config.SecretSettings.Secret;

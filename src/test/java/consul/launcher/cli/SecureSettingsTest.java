@@ -68,6 +68,21 @@ final class SecureSettingsTest {
     }
 
     @Test
+    void givesAServerTheDefaultTokenOnRequest() throws IOException {
+        variables.put("CONSUL_ACL_DEFAULT_ON_SERVERS", "true");
+
+        assertTrue(written("2.0.0").at("/acl/tokens").has("default"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/config/", "config/*", "a/,'b\" { policy = \"write'"})
+    void refusesAPrefixThatIsNoneOfKeys(String prefixes) {
+        variables.put("CONSUL_ACL_DEFAULT_KV_READ", prefixes);
+
+        plan().isRefused().says("CONSUL_ACL_DEFAULT_KV_READ", "no prefix of keys");
+    }
+
+    @Test
     void keepsTheServersSecretsFromAClient() throws IOException {
         variables.put("CONSUL_SERVER", "false");
         variables.put(DEFAULT, "0123456789abcdef0123456789abcdef");

@@ -34,7 +34,8 @@ final class Draft {
 
     /// @param line variables as NAME=VALUE, then `agent`, then arguments. Besides the launcher's variables: `here`,
     ///     the addresses of the network interfaces, the instance's without; `card`, those of network cards;
-    ///     `network`, the task's network mode; and `data=none` where the data directory is empty
+    ///     `network`, the task's network mode; `minor`, of Consul's version; and `data=none` where the data
+    ///     directory is empty
     static Draft of(String line) {
         Draft draft = new Draft();
         List<String> words = WordSplitter.split(line);
@@ -96,8 +97,15 @@ final class Draft {
         List<String> here = List.of(variables.getOrDefault("here", "10.0.0.5").split(","));
         List<String> cards = List.of(variables.getOrDefault("card", "none").split(","));
         boolean hasNodeId = !variables.containsKey("data");
+        var version = new ConsulVersion(1, Integer.parseInt(variables.getOrDefault("minor", "21")));
         Host host = new Host(
-                here::contains, cards::contains, hasNodeId, "host", Path.of("/nowhere/consul/data"), List.of());
+                here::contains,
+                cards::contains,
+                hasNodeId,
+                "host",
+                Path.of("/nowhere/consul/data"),
+                List.of(),
+                () -> version);
         return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
 

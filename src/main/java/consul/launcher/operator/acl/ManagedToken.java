@@ -1,5 +1,6 @@
 package consul.launcher.operator.acl;
 
+import consul.launcher.config.SecuritySettings;
 import consul.launcher.config.Variable;
 import consul.launcher.config.Variables;
 
@@ -36,7 +37,13 @@ enum ManagedToken {
         return policyName;
     }
 
-    String rules() {
-        return rules;
+    String rules(SecuritySettings security) {
+        StringBuilder text = new StringBuilder(rules);
+        if (this == DEFAULT) {
+            for (String prefix : security.readablePrefixes()) {
+                text.append("key_prefix \"").append(prefix).append("\" { policy = \"read\" }\n");
+            }
+        }
+        return text.toString();
     }
 }

@@ -90,12 +90,13 @@ public final class TokenTask implements Task {
             return Rules.MISSING;
         }
         boolean isOutdated =
-                policy.get().isManaged() && !value(acl.rules(policy.get())).equals(token.rules());
+                policy.get().isManaged() && !value(acl.rules(policy.get())).equals(token.rules(agent.security()));
         return isOutdated ? Rules.OUTDATED : Rules.SETTLED;
     }
 
     private void writeRules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {
-        String id = value(acl.writePolicy(policy.map(AclClient.Entry::id), token.policyName(), token.rules()));
+        String id = value(
+                acl.writePolicy(policy.map(AclClient.Entry::id), token.policyName(), token.rules(agent.security())));
         log.info("wrote the ACL policy " + token.policyName() + ", id " + id);
     }
 

@@ -1,4 +1,4 @@
-package consul.launcher.launch;
+package consul.launcher.command;
 
 import consul.launcher.container.CommandRunner;
 import java.io.IOException;
@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The version of the Consul binary.
-record ConsulVersion(int major, int minor) {
+public record ConsulVersion(int major, int minor) {
 
     private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})");
 
     /// Runs `consul version`. Empty if that fails; the start reports a Consul that can't be run.
-    static Optional<ConsulVersion> ask(CommandRunner runner) {
+    public static Optional<ConsulVersion> ask(CommandRunner runner) {
         try {
             Matcher version =
                     OUTPUT.matcher(runner.run(List.of("consul", "version")).output());
@@ -27,7 +27,12 @@ record ConsulVersion(int major, int minor) {
         }
     }
 
-    boolean isBefore(int otherMajor, int otherMinor) {
+    /// As above; a binary that doesn't tell its version is taken for a current one.
+    public static ConsulVersion askOrCurrent(CommandRunner runner) {
+        return ask(runner).orElse(new ConsulVersion(2, 0));
+    }
+
+    public boolean isBefore(int otherMajor, int otherMinor) {
         return major < otherMajor || (major == otherMajor && minor < otherMinor);
     }
 }

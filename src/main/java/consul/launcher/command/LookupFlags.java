@@ -1,0 +1,45 @@
+package consul.launcher.command;
+
+import consul.launcher.config.AgentSettings;
+import consul.launcher.config.Origin;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Derives the settings that keep applications' lookups right while servers or clients are lost.
+record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
+
+    /// Consul's own limit for answers by DNS: ten years.
+    private static final String ANY_AGE = "87600h";
+
+    /// The agent watches each name that was looked up, and keeps the last answer while no server gives a new one.
+    List<Flag> dnsCache() {
+        return ifStale("dns_config{use_cache=true}");
+    }
+
+    /// Any server answers reads of the catalog and of health, as it answers DNS.
+    List<Flag> staleReads() {
+        return ifStale("discovery_max_stale=\"" + ANY_AGE + "\"");
+    }
+
+    private List<Flag> ifStale(String setting) {
+        if (!agent.variables().staleLookups()) {
+            return List.of();
+        }
+        return List.of(Flag.of(Origin.variable(AgentSettings.STALE_LOOKUPS), "-hcl=" + setting));
+    }
+
+    /// Consul refuses to start with this key on a server, and before 1.9.
+    List<Flag> reconnectTimeout() {
+        Optional<Duration> timeout = agent.variables().reconnectTimeout();
+        if (timeout.isEmpty()) {
+            return List.of();
+        }
+        if (agent.mayBeServer() || host.version().get().isBefore(1, 9)) {
+            diagnostics.note(AgentSettings.RECONNECT_TIMEOUT + " not used: it needs a client of Consul 1.9 or newer");
+            return List.of();
+        }
+        String setting = "advertise_reconnect_timeout=\"" + timeout.get().toSeconds() + "s\"";
+        return List.of(Flag.of(Origin.variable(AgentSettings.RECONNECT_TIMEOUT), "-hcl=" + setting));
+    }
+}

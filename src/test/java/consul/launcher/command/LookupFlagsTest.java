@@ -1,0 +1,50 @@
+package consul.launcher.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class LookupFlagsTest {
+
+    private static final String CACHE = "-hcl=dns_config{use_cache=true}";
+    private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
+    private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
+
+    @Test
+    void derivesNoneWithoutItsVariable() {
+        assertEquals(List.of(), settings("agent"));
+    }
+
+    @Test
+    void turnsTheDnsCacheAndStaleReadsOn() {
+        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
+    }
+
+    @Test
+    void leavesEachKeyToTheUsersConfiguration() {
+        Draft draft = Draft.of("CONSUL_STALE_LOOKUPS=true CONSUL_RECONNECT_TIMEOUT=15m agent")
+                .set(
+                        "CONSUL_LOCAL_CONFIG",
+                        "{\"discovery_max_stale\": \"5s\", \"advertise_reconnect_timeout\": \"1h\"}");
+
+        assertEquals(List.of(CACHE), settings(draft));
+    }
+
+    @Test
+    void passesTheReconnectTimeoutOnlyWhereConsulStartsWithIt() {
+        assertEquals(List.of(RECONNECT), settings("CONSUL_RECONNECT_TIMEOUT=15m minor=9 agent"));
+        assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m minor=8 agent"));
+        assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m agent -server"));
+    }
+
+    private static List<String> settings(String line) {
+        return settings(Draft.of(line));
+    }
+
+    private static List<String> settings(Draft draft) {
+        return Draft.words(draft.flags()).stream()
+                .filter(word -> word.startsWith("-hcl"))
+                .toList();
+    }
+}
