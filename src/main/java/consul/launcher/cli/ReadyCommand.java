@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `ready`: the health check of a container.
+/// `ready`: whether the agent can be used now.
 @Command(
         name = "ready",
         customSynopsis = "consul-launcher ready [--voter]",

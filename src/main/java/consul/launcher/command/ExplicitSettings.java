@@ -187,6 +187,11 @@ public final class ExplicitSettings {
         return find(KeyNames.of(key));
     }
 
+    /// `acl.tokens.default`, unless it is empty.
+    public Optional<String> defaultToken() {
+        return findUnderAnyName("acl.tokens.default").map(Setting::value).filter(token -> !token.isEmpty());
+    }
+
     /// These settings together with generated ones, which no user's setting contradicts.
     public ExplicitSettings withGenerated(Map<String, JsonNode> generated) {
         Map<String, Setting> settings = new HashMap<>();

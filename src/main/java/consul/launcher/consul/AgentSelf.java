@@ -41,6 +41,12 @@ public record AgentSelf(
         return raft.map(RaftStats::configuration).orElse(List.of());
     }
 
+    /// Whether it is a voter of that configuration.
+    public boolean isVoter() {
+        return raftServers().stream()
+                .anyMatch(server -> server.voter() && server.id().equals(nodeId));
+    }
+
     /// The voters of that configuration, without this server.
     public List<RaftServer> otherVoters() {
         return raftServers().stream()

@@ -97,6 +97,18 @@ final class AgentTransport {
         return send(request, Response::headers);
     }
 
+    Pulse pulse(ApiRequest request) {
+        try {
+            AgentEndpoint endpoint = endpoints.current();
+            return endpoint.http().stream(
+                    endpoint.toHttp(request, ApiTokens.NONE), timeoutOf(request), _ -> Pulse.ALIVE);
+        } catch (HttpException e) {
+            return Pulse.of(e);
+        } catch (IOException e) {
+            return Pulse.CLOSED;
+        }
+    }
+
     ApiAnswer<String> text(ApiRequest request) {
         return text(request, text -> text);
     }

@@ -40,12 +40,10 @@ public final class ConsulClient {
     /// Timeout for other servers. It is short because the caller waits for all of them.
     private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(3);
 
-    /// Consul holds a request for 7 s while it looks for the leader (`rpc_hold_timeout`). A health check has 5 s.
-    private static final Duration LEADER_READ_TIMEOUT = Duration.ofSeconds(3);
-
     /// How long a snapshot's transfer may stall. The leader is silent while it makes a snapshot or loads one.
     private static final Duration SNAPSHOT_PAUSE = Duration.ofMinutes(5);
 
+    private static final ApiRequest LEADER = get("/v1/status/leader");
     private static final ApiRequest SELF = get("/v1/agent/self").needing(AclRule.AGENT_READ);
     private static final ApiRequest MEMBERS = get("/v1/agent/members").needing(AclRule.NODE_READ);
 
@@ -129,14 +127,24 @@ public final class ConsulClient {
 
     /// As above, but with the status 500 of a client that reaches no server. Consul logs that as an error.
     public ApiAnswer<String> leaderOrRefusal() {
-        return transport.json(get("/v1/status/leader"), JsonNode::asText);
+        return transport.json(LEADER, JsonNode::asText);
+    }
+
+    /// As above, for a caller that waits while a client tries one server after the other.
+    public ApiAnswer<String> leaderOrRefusal(Duration limit) {
+        return transport.json(LEADER.within(limit), JsonNode::asText);
     }
 
     /// A read that the agent has to forward to the leader, which answers from memory. There is no such service, so the
     /// answer is an empty list with or without ACLs. The parameter overrides `discovery_max_stale`.
-    ApiAnswer<String> readFromLeader() {
+    public ApiAnswer<String> readFromLeader(Duration limit) {
         return transport.text(
-                get("/v1/catalog/service/consul-launcher-none?leader").within(LEADER_READ_TIMEOUT));
+                get("/v1/catalog/service/consul-launcher-none?leader").within(limit));
+    }
+
+    /// Asks for a page that needs neither a token nor a server.
+    public Pulse pulse(Duration limit) {
+        return transport.pulse(get("/").within(limit));
     }
 
     /// The raft addresses of the configuration's servers. A client agent asks a server for them.

@@ -53,6 +53,12 @@ public record Member(String name, String address, int port, Status status, Map<S
         return isServer() && status == Status.ALIVE;
     }
 
+    /// A server's `-bootstrap-expect`; 0 if it has none.
+    public int expectedServers() {
+        String count = tags.getOrDefault("expect", "");
+        return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+    }
+
     /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.
     public String raftAddress() {
         return hostAndPort(address, tags.getOrDefault("port", ""));

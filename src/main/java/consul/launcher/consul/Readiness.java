@@ -1,10 +1,14 @@
 package consul.launcher.consul;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Checks whether an agent can be used. Each method returns the problem in one line, or empty if there is none.
 public final class Readiness {
+
+    /// Consul holds a request for 7 s while it looks for the leader (`rpc_hold_timeout`). A health check has 5 s.
+    private static final Duration LEADER_READ_TIMEOUT = Duration.ofSeconds(3);
 
     private Readiness() {}
 
@@ -26,7 +30,7 @@ public final class Readiness {
     /// Consul reports a failure to forward with status 500. Other refusals, as by ACLs or a rate limit, say nothing
     /// about the leader.
     public static Optional<String> problemReaching(ConsulClient agent, String leader) {
-        ApiAnswer<String> answer = agent.readFromLeader();
+        ApiAnswer<String> answer = agent.readFromLeader(LEADER_READ_TIMEOUT);
         if (answer.isRefusedWith(500) || answer instanceof ApiAnswer.Unreachable) {
             return Optional.of("the agent names the leader " + leader + " but can't reach it: " + answer.describe());
         }
@@ -40,15 +44,13 @@ public final class Readiness {
         if (problem.isPresent()) {
             return problem;
         }
-        ApiAnswer<String> nodeId = agent.nodeId();
-        if (!(nodeId instanceof ApiAnswer.Ok(String id))) {
-            return Optional.of(nodeId.describe());
-        }
-        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
-        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
-            return Optional.of(health.describe());
-        }
-        return voterProblem(id, servers);
+        ApiAnswer<Optional<String>> vote = problemOfVote(agent);
+        return vote.toOptional().orElseGet(() -> Optional.of(vote.describe()));
+    }
+
+    /// The question of the vote alone. Any answer but `Ok` leaves it open.
+    public static ApiAnswer<Optional<String>> problemOfVote(ConsulClient agent) {
+        return agent.nodeId().then(id -> agent.autopilotHealth().map(servers -> voterProblem(id, servers)));
     }
 
     private static Optional<String> voterProblem(String id, List<AutopilotServer> servers) {

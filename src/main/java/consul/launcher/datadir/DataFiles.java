@@ -97,6 +97,15 @@ public class DataFiles {
         access(name, (_, file) -> replace(file, text, StandardOpenOption.CREATE_NEW));
     }
 
+    /// Replaces a file of Consul's in one step. It keeps its owner and its mode.
+    void rewrite(String name, String text) throws IOException {
+        change(name, file -> {
+            Path partial = writePartial(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            NoFollow.copyAttributes(NoFollow.attributes(file), partial);
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        });
+    }
+
     /// Gives a file or directory another name in its directory, in one step.
     public void rename(String from, String to) throws IOException {
         change(from, file -> Files.move(file, sibling(file, to), StandardCopyOption.ATOMIC_MOVE));
@@ -191,12 +200,16 @@ public class DataFiles {
     }
 
     private static Path replace(Path file, String text, OpenOption... options) throws IOException {
+        return Files.move(writePartial(file, text, options), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static Path writePartial(Path file, String text, OpenOption... options) throws IOException {
         Path partial = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(partial);
         try (OutputStream out = Files.newOutputStream(partial, options)) {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }
-        return Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+        return partial;
     }
 
     /// The data directory's owner gets it, so that a launcher that isn't root any more can write there.

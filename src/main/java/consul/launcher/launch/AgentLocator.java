@@ -87,6 +87,12 @@ public final class AgentLocator {
                 .toList();
     }
 
+    /// The process of the agent that is meant; empty if there is none, or if that can't be told.
+    public static Optional<Agent> process(LauncherContext context) {
+        List<Agent> agents = candidates(configured(context), context.proc());
+        return agents.size() == 1 ? Optional.of(agents.getFirst()) : Optional.empty();
+    }
+
     /// The data directory of the agent that is meant, if a launcher keeps its files there. `CONSUL_DATA_DIR` if there
     /// is no such directory, or more than one.
     public static Path dataDirectory(LauncherContext context) {

@@ -27,6 +27,7 @@ import consul.launcher.process.Session;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.SteadyClock;
 import consul.launcher.watch.AgentWatch;
+import consul.launcher.watch.HealthFile;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.WatchedAgent;
 import java.nio.file.Path;
@@ -59,16 +60,16 @@ final class AgentWatchFactory {
         this.data = plan.dataDirectory();
     }
 
-    AgentWatch create(ReadyFile readyFile) {
+    AgentWatch create(ReadyFile readyFile, Optional<HealthFile> healthFile) {
         return new AgentWatch(
-                this::open,
+                control -> open(control, healthFile),
                 settings.agent().leave(),
                 readyFile,
                 settings.container().stopTimeout(),
                 log);
     }
 
-    private WatchedAgent open(AgentControl control) {
+    private WatchedAgent open(AgentControl control, Optional<HealthFile> healthFile) {
         warnOfSettings();
         Identity identity = identity();
         SteadyClock clock = SteadyClock.start();
@@ -82,6 +83,7 @@ final class AgentWatchFactory {
                 Feature.of(role, settings),
                 client,
                 files,
+                healthFile,
                 notices(identity),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
                 pause,

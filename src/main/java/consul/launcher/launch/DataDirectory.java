@@ -15,7 +15,9 @@ import consul.launcher.datadir.NewServerMark;
 import consul.launcher.datadir.PauseLock;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.metadata.Identity;
+import consul.launcher.process.ProcessIdentity;
 import consul.launcher.process.RunningAgents;
+import consul.launcher.watch.HealthFile;
 import consul.launcher.watch.ReadyFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -106,6 +108,14 @@ public final class DataDirectory implements AutoCloseable {
         String address =
                 context.settings().environment().get(ConsulApiSettings.ADDRESS).orElse("");
         return new ReadyFile(configured, UrlMasker.of(address), context.clock());
+    }
+
+    /// As above, for `health`. Empty if they don't ask about this agent.
+    Optional<HealthFile> healthFile() {
+        if (!keepsReadiness) {
+            return Optional.empty();
+        }
+        return ProcessIdentity.of(context.proc().resolve("self")).map(self -> new HealthFile(configured, self));
     }
 
     @Override

@@ -127,6 +127,7 @@ public final class RunCommand {
                 apply(step);
             }
         }
+        new TokenHandover(plan, log).run();
         return true;
     }
 
@@ -145,7 +146,7 @@ public final class RunCommand {
         if (plan.role().isEmpty()) {
             return NO_WATCH;
         }
-        return new AgentWatchFactory(plan, context).create(data.readyFile());
+        return new AgentWatchFactory(plan, context).create(data.readyFile(), data.healthFile());
     }
 
     private int supervise(LaunchPlan plan, SupervisorListener watch) {

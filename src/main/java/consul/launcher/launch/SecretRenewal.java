@@ -21,6 +21,7 @@ record SecretRenewal(LaunchPlan plan, LauncherContext context) {
                 secrets.renew(readAgain(), context.log());
             }
         }
+        new TokenHandover(plan, context.log()).run();
     }
 
     private GeneratedConfig readAgain() {

@@ -80,7 +80,7 @@ public final class AgentWatch implements SupervisorListener {
             PollLoop opened = new PollLoop(opener.apply(control), readyFile, whenInstanceEnds, leave, log);
             loop = opened;
             if (!stopped) {
-                opened.run(sleeper);
+                opened.run(sleeper, threads);
             }
         } catch (RuntimeException | Error e) {
             log.error(ResourceLimits.explain(e, "the agent isn't watched because of a bug"));

@@ -10,21 +10,25 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Says what to do, once for each outage, when a server has no leader because too many of its voters are gone. Asks
-/// only the agent, so it works without EC2 and with quorum recovery off.
+/// only Consul, so it works without EC2 and with quorum recovery off.
 final class DeadVoterCheck {
 
     /// Polls without a leader come every second, and an ordinary election takes up to 20 s.
     private static final int POLLS_BETWEEN_CHECKS = 20;
 
     private final ConsulClient agent;
+    private final BooleanSupplier isLockedOut;
     private final Log log;
 
     private int pollsWithoutLeader;
     private boolean warned;
 
-    DeadVoterCheck(ConsulClient agent, Log log) {
+    /// @param isLockedOut whether a voter was seen to have a leader
+    DeadVoterCheck(ConsulClient agent, BooleanSupplier isLockedOut, Log log) {
+        this.isLockedOut = isLockedOut;
         this.agent = agent;
         this.log = log;
     }
@@ -55,6 +59,10 @@ final class DeadVoterCheck {
         }
         int alive = voters.size() - missing.size();
         if (missing.isEmpty() || alive > voters.size() / 2) {
+            return;
+        }
+        if (isLockedOut.getAsBoolean()) {
+            // The voters are missing only from this server's gossip pool.
             return;
         }
         warned = true;

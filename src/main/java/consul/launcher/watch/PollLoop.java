@@ -34,6 +34,7 @@ final class PollLoop {
 
     private final StatusProbe probe;
     private final ReadinessCheck readiness;
+    private final HealthLoop healthLoop;
     private final TerminationCheck termination;
     private final DeadVoterCheck deadVoters;
     private final AgentAccessCheck access;
@@ -50,8 +51,9 @@ final class PollLoop {
         this.failures = log.withoutRepetitions();
         this.probe = new StatusProbe(agent.profile(), client, log);
         this.readiness = new ReadinessCheck(agent, readyFile, log);
+        this.healthLoop = new HealthLoop(agent, log);
         this.termination = new TerminationCheck(agent, whenInstanceEnds, log);
-        this.deadVoters = new DeadVoterCheck(client, log);
+        this.deadVoters = new DeadVoterCheck(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessCheck(agent.features(), client, log);
         this.tokens = new TokenCheck(client, log);
         this.snapshotService = new SnapshotService(new StateClient(client));
@@ -60,7 +62,9 @@ final class PollLoop {
     }
 
     /// Polls until [#stop] is called.
-    void run(Sleeper sleeper) throws InterruptedException {
+    void run(Sleeper sleeper, Threads threads) throws InterruptedException {
+        // Without that thread, health checks ask the agent themselves.
+        attempt(() -> healthLoop.start(threads, readiness::isReady));
         while (!stopped) {
             poll();
             sleeper.sleep(interval());
@@ -144,6 +148,7 @@ final class PollLoop {
     synchronized void stop() {
         stopped = true;
         readiness.stop();
+        healthLoop.stop();
     }
 
     WatchedAgent agent() {

@@ -25,7 +25,7 @@ final class ReadinessCheck {
 
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
     private String lastLeader = "";
-    private boolean ready;
+    private volatile boolean ready;
     private boolean leaderWasSlow;
     private boolean stopped;
 

@@ -14,6 +14,7 @@ import java.util.Set;
 /// What the watch of a supervised agent works with.
 ///
 /// @param features those whose ACL rules are checked
+/// @param healthFile empty for an agent that health checks don't ask about
 /// @param notices empty where this isn't an EC2 instance
 /// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
 public record WatchedAgent(
@@ -21,6 +22,7 @@ public record WatchedAgent(
         Set<Feature> features,
         ConsulClient client,
         RecoveryFiles files,
+        Optional<HealthFile> healthFile,
         Optional<TerminationNotices> notices,
         boolean awaitsRestore,
         ConsulPause pause,

@@ -144,6 +144,7 @@ abstract class WithWatch {
                 features,
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
+                Optional.empty(),
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                 awaitsRestore,
                 new ConsulPause(control, files, log.log()),

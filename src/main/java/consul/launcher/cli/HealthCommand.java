@@ -1,0 +1,96 @@
+package consul.launcher.cli;
+
+import consul.launcher.command.AgentDefinition;
+import consul.launcher.command.AgentRole;
+import consul.launcher.command.ExplicitSettings;
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Readiness;
+import consul.launcher.consul.TlsException;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.ConditionProbe;
+import consul.launcher.health.TaskHealth;
+import consul.launcher.launch.AgentLocator;
+import consul.launcher.launch.LaunchException;
+import consul.launcher.launch.LauncherContext;
+import consul.launcher.process.ProcessIdentity;
+import consul.launcher.process.RunningAgents;
+import consul.launcher.watch.HealthFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/// `health`: the health check for a scheduler. The starter script answers it from the [HealthFile] while a supervising
+/// launcher keeps that. Otherwise, as in `exec` mode, each call looks at the agent once, and keeps the state itself.
+@Command(
+        name = "health",
+        customSynopsis = "consul-launcher health",
+        description = "The health check for ECS. Exit with 0 once a client is ready or a server votes, and from then"
+                + " on with 1 only if a restart can help.")
+final class HealthCommand implements Callable<Integer> {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final LauncherContext context;
+    private final Path directory;
+
+    HealthCommand(LauncherContext context) {
+        this.context = context;
+        this.directory = context.settings().container().dataDirectory().value();
+    }
+
+    int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Override
+    public Integer call() {
+        // The agent that answers at the address may be that of the task which this one is to replace.
+        Optional<RunningAgents.Agent> agent = AgentLocator.process(context);
+        Optional<ProcessIdentity> consul = agent.flatMap(running -> ProcessIdentity.of(running.process()));
+        if (consul.isEmpty()) {
+            return fail("not healthy: no agent runs in this container");
+        }
+
+        HealthFile.Kept kept = HealthFile.read(directory)
+                .filter(found -> found.owner().isAlive(context.proc()))
+                .orElse(new HealthFile.Kept(
+                        consul.get(), TaskHealth.starting(context.clock().instant())));
+        AgentCondition condition =
+                probe(agent.orElseThrow().arguments(), kept.health().admitted());
+        Instant now = context.clock().instant();
+        TaskHealth health = kept.health().after(condition, now);
+        remember(new HealthFile(directory, kept.owner()), health);
+        return health.passes(now) ? 0 : fail(health.problem());
+    }
+
+    private AgentCondition probe(List<String> arguments, boolean admitted) {
+        ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+        var definition = new AgentDefinition(context.settings().agent(), ExplicitSettings.of(arguments));
+        try {
+            var agent = new ConsulClient(AgentLocator.api(settings, List.of(arguments)), settings, TIMEOUT);
+            boolean isReady = Readiness.problem(agent).isEmpty();
+            return new ConditionProbe(definition.role().orElse(AgentRole.CLIENT), agent).find(isReady, admitted);
+        } catch (TlsException e) {
+            throw new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void remember(HealthFile file, TaskHealth health) {
+        try {
+            file.remember(health);
+        } catch (IOException e) {
+            context.log().warn("can't write " + HealthFile.NAME + ", so each check counts as the first: " + e);
+        }
+    }
+
+    private int fail(String problem) {
+        context.print(problem + "\n");
+        return LaunchException.FAILED;
+    }
+}

@@ -1,0 +1,37 @@
+package consul.launcher.health;
+
+/// What one look at the own agent shows, as far as a scheduler's health check depends on it.
+public enum AgentCondition {
+    /// A client is ready. A server is ready, and has been seen to vote.
+    WORKING("the agent works"),
+
+    NOT_VOTING("this server is no healthy voter yet"),
+
+    /// The server is ready, and its token may not ask the leader about its vote.
+    VOTE_UNKNOWN("this server's vote can't be checked: the launcher's token needs agent = \"read\" and"
+            + " operator = \"read\""),
+
+    /// The server has raft state, and too few of its voters are left for a leader.
+    SURVIVING("this server holds data of a cluster that has lost its quorum"),
+
+    /// It isn't ready, and nothing shows that the fault is its own.
+    WAITING("the agent isn't ready: see 'consul-launcher ready'"),
+
+    LOCKED_OUT("the agent is locked out of its cluster: check its certificate, its gossip key and the ports"
+            + " 8300 and 8301"),
+
+    /// As while Consul loads its data, at its start and after a recovery.
+    API_CLOSED("the agent's API takes no connection"),
+
+    HUNG("the agent doesn't answer");
+
+    private final String text;
+
+    AgentCondition(String text) {
+        this.text = text;
+    }
+
+    public String text() {
+        return text;
+    }
+}

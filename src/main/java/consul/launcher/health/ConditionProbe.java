@@ -1,0 +1,79 @@
+package consul.launcher.health;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.Readiness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the [AgentCondition] by asking the own agent, and the other voters of a server without a leader.
+public record ConditionProbe(AgentRole role, ConsulClient agent) {
+
+    /// A busy agent answers within this time. It is above the 7 s for which Consul repeats a request that no server
+    /// answers, with the last pause between two attempts.
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /// @param admitted see [TaskHealth]
+    public AgentCondition find(boolean isReady, boolean admitted) {
+        if (isReady) {
+            return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();
+        }
+        return switch (agent.pulse(PATIENCE)) {
+            case CLOSED -> AgentCondition.API_CLOSED;
+            case SILENT -> AgentCondition.HUNG;
+            case ALIVE -> role == AgentRole.SERVER ? ofUnreadyServer(admitted) : ofUnreadyClient(admitted);
+        };
+    }
+
+    /// The leader is asked, since a server that autopilot has dropped still finds itself in its own configuration.
+    private AgentCondition vote() {
+        ApiAnswer<Optional<String>> problem = Readiness.problemOfVote(agent);
+        if (problem instanceof ApiAnswer.Denied) {
+            return knowsThatItHasNoVote() ? AgentCondition.NOT_VOTING : AgentCondition.VOTE_UNKNOWN;
+        }
+        boolean votes = problem instanceof ApiAnswer.Ok(Optional<String> found) && found.isEmpty();
+        return votes ? AgentCondition.WORKING : AgentCondition.NOT_VOTING;
+    }
+
+    private boolean knowsThatItHasNoVote() {
+        return agent.self() instanceof ApiAnswer.Ok(AgentSelf self) && !self.isVoter();
+    }
+
+    private AgentCondition ofUnreadyServer(boolean admitted) {
+        if (!(agent.leader() instanceof ApiAnswer.Ok(String leader))) {
+            return AgentCondition.WAITING;
+        }
+        if (leader.isEmpty()) {
+            return new VoterSurvey(agent).condition();
+        }
+        // Consul logs a failed read as an error, and before the admission its result would change nothing.
+        boolean isCutOff = admitted && agent.readFromLeader(PATIENCE).isRefusedWith(500);
+        return isCutOff ? AgentCondition.LOCKED_OUT : AgentCondition.WAITING;
+    }
+
+    /// A client may not reach the servers' HTTP API, so it can't ask them for their leader. But a server without a
+    /// leader still tells its clients so. Where all that a cluster expects are alive and none answers, they refuse
+    /// this client.
+    private AgentCondition ofUnreadyClient(boolean admitted) {
+        if (!admitted || !seesAllServers()) {
+            return AgentCondition.WAITING;
+        }
+        return agent.leaderOrRefusal(PATIENCE).isRefusedWith(500) ? AgentCondition.LOCKED_OUT : AgentCondition.WAITING;
+    }
+
+    private boolean seesAllServers() {
+        List<Member> alive = agent.servers().toOptional().orElse(List.of()).stream()
+                .filter(ConditionProbe::runs)
+                .toList();
+        return !alive.isEmpty() && alive.stream().allMatch(server -> server.expectedServers() <= alive.size());
+    }
+
+    /// Gossip can keep a server as `leaving` that has come back after autopilot made it leave.
+    private static boolean runs(Member server) {
+        return server.status() == Member.Status.ALIVE || server.status() == Member.Status.LEAVING;
+    }
+}

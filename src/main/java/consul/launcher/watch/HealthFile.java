@@ -1,0 +1,90 @@
+package consul.launcher.watch;
+
+import consul.launcher.datadir.DataFiles;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.TaskHealth;
+import consul.launcher.health.Timed;
+import consul.launcher.process.ProcessIdentity;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The [TaskHealth] as a file, from which the starter script answers `health` without a JVM:
+///
+/// ```
+/// fail 7 48213 false WAITING 1798222185000
+/// not healthy: the agent isn't ready: …
+/// ```
+///
+/// The words are the answer, the [ProcessIdentity] of the owner, and the state. The file outlives its container, so it
+/// counts only while its owner lives.
+public record HealthFile(Path directory, ProcessIdentity owner) {
+
+    /// In the data directory, where Consul ignores it.
+    public static final String NAME = ".launcher-health";
+
+    /// Always as many bytes, which are overwritten in place. That works on a full disk too.
+    private static final int SIZE = 256;
+
+    private static final Pattern FIRST_LINE =
+            Pattern.compile("\\w++ ([0-9]++) ([0-9]++) (true|false) ([A-Z_]++) ([0-9]{1,18})\n");
+
+    /// What a file holds.
+    public record Kept(ProcessIdentity owner, TaskHealth health) {}
+
+    /// Empty if the file is missing or damaged.
+    public static Optional<Kept> read(Path directory) {
+        try {
+            Matcher line =
+                    FIRST_LINE.matcher(new DataFiles(directory).read(NAME).orElse(""));
+            if (!line.lookingAt()) {
+                return Optional.empty();
+            }
+            Instant since = Instant.ofEpochMilli(Long.parseLong(line.group(5)));
+            var condition = new Timed<>(AgentCondition.valueOf(line.group(4)), since);
+            var health = new TaskHealth(Boolean.parseBoolean(line.group(3)), condition);
+            return Optional.of(new Kept(new ProcessIdentity(line.group(1), line.group(2)), health));
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Writes the state with its answer.
+    void publish(TaskHealth health, Instant now) throws IOException {
+        write(health.passes(now) ? "pass" : "fail", health);
+    }
+
+    /// Writes the state alone, so that the next check looks at the agent again.
+    public void remember(TaskHealth health) throws IOException {
+        write("ask", health);
+    }
+
+    private void write(String answer, TaskHealth health) throws IOException {
+        Timed<AgentCondition> condition = health.condition();
+        String state = health.admitted() + " " + condition.state() + " "
+                + condition.since().toEpochMilli();
+        String text = String.join(" ", answer, owner.pid(), owner.startTicks(), state) + "\n" + health.problem() + "\n";
+        byte[] bytes = (text + " ".repeat(SIZE - text.length())).getBytes(StandardCharsets.US_ASCII);
+
+        Path file = directory.resolve(NAME);
+        if (!mayOverwrite(file)) {
+            Files.deleteIfExists(file);
+        }
+        Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// The launcher may be root, and Consul's user may have given another file this name.
+    private static boolean mayOverwrite(Path file) throws IOException {
+        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.isWritable(file)
+                && Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS)
+                        .equals(1);
+    }
+}

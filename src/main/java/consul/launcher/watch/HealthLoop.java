@@ -1,0 +1,85 @@
+package consul.launcher.watch;
+
+import consul.launcher.config.Log;
+import consul.launcher.config.ResourceLimits;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.ConditionProbe;
+import consul.launcher.health.TaskHealth;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+
+/// Keeps the [HealthFile] of a supervised agent. It has a thread of its own, since it waits long for agents that
+/// don't answer, and the [PollLoop] must go on meanwhile.
+final class HealthLoop {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /// Until the check has passed, since a deployment waits for that.
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
+
+    private final WatchedAgent agent;
+    private final ConditionProbe probe;
+    private final Log log;
+    private final Log failures;
+
+    private volatile TaskHealth health;
+    private volatile boolean stopped;
+    private boolean passed;
+
+    HealthLoop(WatchedAgent agent, Log log) {
+        this.agent = agent;
+        this.probe = new ConditionProbe(agent.profile().role(), agent.client());
+        this.log = log;
+        this.failures = log.withoutRepetitions();
+        this.health = TaskHealth.starting(agent.clock().instant());
+    }
+
+    /// Looks at the agent until [#stop] is called.
+    void start(Threads threads, BooleanSupplier isReady) {
+        agent.healthFile().ifPresent(file -> threads.start("health", () -> run(file, isReady)));
+    }
+
+    private void run(HealthFile file, BooleanSupplier isReady) {
+        try {
+            while (!stopped) {
+                attempt(file, isReady.getAsBoolean());
+                Thread.sleep(health.admitted() ? INTERVAL : SHORT_INTERVAL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void attempt(HealthFile file, boolean isReady) {
+        try {
+            AgentCondition condition = probe.find(isReady, health.admitted());
+            Instant now = agent.clock().instant();
+            health = health.after(condition, now);
+            logChange(health.passes(now));
+            file.publish(health, now);
+        } catch (IOException e) {
+            failures.warn("can't update the health file, so health checks will ask the agent: " + e);
+        } catch (RuntimeException | Error e) {
+            failures.warn(ResourceLimits.explain(e, "a bug in checking the agent's health"));
+        }
+    }
+
+    private void logChange(boolean passes) {
+        if (passes && !passed) {
+            log.info("healthy: " + health.condition().state().text());
+        } else if (passed && !passes) {
+            log.warn(health.problem());
+        }
+        passed = passes;
+    }
+
+    boolean isLockedOut() {
+        return health.condition().state() == AgentCondition.LOCKED_OUT;
+    }
+
+    void stop() {
+        stopped = true;
+    }
+}
