@@ -53,4 +53,10 @@ final class JoinPolicy {
         boolean otherIsBlank = othersPeers.isEmpty() && othersLeader.isEmpty();
         return otherIsBlank || othersPeers.contains(self.address());
     }
+
+    /// The same for a server that raft has removed, and that is nobody's peer any more. Raft ids show the common
+    /// cluster. Addresses don't, since another cluster may get them later.
+    static boolean mayReturn(AgentReport self, AgentReport other) {
+        return !other.leader().isEmpty() && self.isRelatedTo(other);
+    }
 }

@@ -2,6 +2,7 @@ package consul.launcher.operator.join;
 
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.DescribeInstancesResult;
@@ -78,9 +79,18 @@ public record ServerJoiner(Observer observer, ConsulClient agent, Function<Strin
         return "joined " + String.join(", ", joined) + ", found by tag";
     }
 
-    /// Asks only what needs no token, since a new server doesn't know any yet.
     private boolean isOfThisCluster(String address, AgentReport self) {
         ConsulClient other = opener.apply(address);
+        return isBlankOrPeer(other, self) || isFormerPeer(other, self);
+    }
+
+    private boolean isFormerPeer(ConsulClient other, AgentReport self) {
+        return new ConsulAgents(other, opener).self() instanceof ApiAnswer.Ok(AgentReport report)
+                && JoinPolicy.mayReturn(self, report);
+    }
+
+    /// Asks only what needs no token, since a new server doesn't know any yet.
+    private static boolean isBlankOrPeer(ConsulClient other, AgentReport self) {
         return other.leader() instanceof ApiAnswer.Ok(String leader)
                 && other.peers() instanceof ApiAnswer.Ok(List<String> peers)
                 && JoinPolicy.mayJoin(self, leader, peers);

@@ -6,6 +6,7 @@ import consul.launcher.command.AgentRole;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.json.Json;
 import consul.launcher.operator.aws.DescribeInstancesResult;
@@ -190,6 +191,18 @@ final class RejoinTaskTest {
 
         assertEquals(joins, own.asked("PUT"));
         assertEquals(joins == 0, log.has("i-00000002 at 10.0.0.2, is of another cluster or doesn't say"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"id-2, 1", "id-of-an-earlier-server, 0"})
+    void joinsARemovedServerByTheRaftIdsOfItsFormerPeersAndNotByTheirAddresses(String formerPeer, int joins) {
+        own.configuration = List.of(new RaftServer(formerPeer, stranger.raftAddress(), true));
+        stranger.configuration = List.of(stranger.asVoter());
+        stranger.leader = stranger.raftAddress();
+
+        pollForAMinute(false);
+
+        assertEquals(joins, own.asked("PUT"));
     }
 
     @Test
