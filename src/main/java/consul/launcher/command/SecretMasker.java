@@ -19,8 +19,11 @@ public final class SecretMasker {
     private static final String QUOTED = " *(?:\"(?:\\\\.|[^\"\\\\])*+\"?|'(?:\\\\.|[^'\\\\])*+'?)";
     private static final String VALUE = "(?:" + QUOTED + "|(?: *\\S*))";
 
-    /// Any `-hcl` flag but the launcher's own `leave_on_terminate`, which holds no secret.
-    private static final String HCL = "hcl(?!.leave_on_terminate=(?:true|false)$)";
+    /// The texts of the `-hcl` flags that the launcher derives, which hold no secret.
+    private static final String OWN_HCL = "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]"
+            + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
+
+    private static final String HCL = "hcl(?!.(?:" + OWN_HCL + ")$)";
 
     /// A flag alone, or with its value.
     private static final Pattern FLAG = pattern("(--?(?:encrypt|" + HCL + "|[^=]*" + SECRET + "[^=]*))(=.*)?");

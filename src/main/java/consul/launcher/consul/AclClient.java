@@ -53,16 +53,22 @@ public record AclClient(ConsulClient agent) {
             if (token.isEmpty()) {
                 continue;
             }
-            ApiRequest request =
-                    get("/v1/acl/token/self").withToken(token.get()).accepting(401); // ACLs are off
-            ApiAnswer<Headers> answer = agent.transport().headers(request);
-            if (answer instanceof ApiAnswer.Denied) {
-                unknown.add(variable);
-            } else if (!(answer instanceof ApiAnswer.Ok)) {
+            ApiAnswer<Boolean> answer = knows(token.get());
+            if (!(answer instanceof ApiAnswer.Ok(Boolean isKnown))) {
                 return answer.map(_ -> unknown);
+            }
+            if (!isKnown) {
+                unknown.add(variable);
             }
         }
         return new ApiAnswer.Ok<>(unknown);
+    }
+
+    /// Whether the cluster knows a token. True where ACLs are off.
+    public ApiAnswer<Boolean> knows(String token) {
+        ApiRequest request = get("/v1/acl/token/self").withToken(token).accepting(401); // ACLs are off
+        ApiAnswer<Headers> answer = agent.transport().headers(request);
+        return answer instanceof ApiAnswer.Denied ? new ApiAnswer.Ok<>(false) : answer.map(_ -> true);
     }
 
     public static Problem problemOfUnknown(Variable<?> token) {

@@ -10,6 +10,7 @@ import consul.launcher.config.InstanceId;
 import consul.launcher.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes,
@@ -101,6 +102,15 @@ public record StateClient(ConsulClient agent) {
         }
         String instance = node.path("Meta").path(NodeInstance.KEY).asText();
         return Optional.of(instance).filter(InstanceId::isOne);
+    }
+
+    /// The ids of the agent's own services.
+    public ApiAnswer<List<String>> localServices() {
+        ApiRequest request = get("/v1/agent/services").needing("service = \"read\"");
+        return agent.transport()
+                .json(
+                        request,
+                        json -> json.propertyStream().map(Map.Entry::getKey).toList());
     }
 
     /// Registers a service without an address at the agent, or renews it, with a TTL check.

@@ -38,6 +38,13 @@ final class LookupFlagsTest {
         assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m agent -server"));
     }
 
+    @Test
+    void showsThemUnmasked() {
+        List<String> flags = List.of(CACHE, STALE, RECONNECT);
+
+        assertEquals(flags, SecretMasker.words(flags));
+    }
+
     private static List<String> settings(String line) {
         return settings(Draft.of(line));
     }

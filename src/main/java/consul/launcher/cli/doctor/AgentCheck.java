@@ -1,6 +1,7 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.command.AgentRole;
+import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
@@ -33,13 +34,13 @@ public record AgentCheck(Settings settings, AgentRole role, DoctorReport report)
             return;
         }
         try {
-            ask(new ConsulClient(AgentLocator.api(api, agents), api, TIMEOUT));
+            ask(new ConsulClient(AgentLocator.api(api, agents), api, TIMEOUT), agents);
         } catch (TlsException e) {
             report.problem("agent", String.valueOf(e.getMessage()), "correct the CONSUL_… variables");
         }
     }
 
-    private void ask(ConsulClient agent) {
+    private void ask(ConsulClient agent, List<List<String>> agents) {
         ApiAnswer<String> answer = agent.leader();
         if (!(answer instanceof ApiAnswer.Ok(String leader))) {
             report.problem(
@@ -70,5 +71,13 @@ public record AgentCheck(Settings settings, AgentRole role, DoctorReport report)
         }
         report.ok("leader", leader);
         new ClusterCheck(agent, report).run(role, settings);
+        if (agents.size() == 1) {
+            checkServices(agent, agents.getFirst());
+        }
+    }
+
+    private void checkServices(ConsulClient agent, List<String> arguments) {
+        var check = new ServicesCheck(agent, ExplicitSettings.of(arguments), report);
+        ExplicitSettings.dataDirectory(arguments).ifPresent(check::run);
     }
 }
