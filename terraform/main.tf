@@ -142,13 +142,24 @@ resource "aws_ecs_service" "server" {
   depends_on = [aws_iam_role_policy.execution, aws_iam_role_policy.task]
 }
 
+data "aws_ecs_cluster" "client" {
+  cluster_name = basename(local.client_cluster_arn)
+}
+
+# ECS rounds the clients that must stay up, so a share that is too high for a small fleet blocks every deployment.
+# This one still lets one client go when the fleet has halved since the last apply.
+locals {
+  smallest_fleet = max(2, floor(data.aws_ecs_cluster.client.registered_container_instances_count / 2))
+  client_percent = min(90, floor(100 * (local.smallest_fleet - 1) / local.smallest_fleet))
+}
+
 resource "aws_ecs_service" "client" {
   name                               = "${var.name}-client"
   cluster                            = local.client_cluster_arn
   task_definition                    = aws_ecs_task_definition.agent["client"].arn
   scheduling_strategy                = "DAEMON"
   launch_type                        = "EC2"
-  deployment_minimum_healthy_percent = var.client_minimum_healthy_percent
+  deployment_minimum_healthy_percent = coalesce(var.client_minimum_healthy_percent, local.client_percent)
   tags                               = var.tags
 
   depends_on = [aws_ecs_service.server]

@@ -124,13 +124,12 @@ variable "client_memory" {
 }
 
 variable "client_minimum_healthy_percent" {
-  description = "The share of clients that stays during a deployment. With a single instance it must be 0."
+  description = "The share of clients that stays during a deployment. Without it 50 to 90, by the cluster's number of instances. With a single instance it must be 0."
   type        = number
-  default     = 50
-  nullable    = false
+  default     = null
 
   validation {
-    condition     = var.client_minimum_healthy_percent >= 0 && var.client_minimum_healthy_percent < 100
+    condition     = var.client_minimum_healthy_percent == null ? true : var.client_minimum_healthy_percent >= 0 && var.client_minimum_healthy_percent < 100
     error_message = "The share must be from 0 to 99: an old client has to stop before the new one starts."
   }
 }

@@ -26,6 +26,12 @@ Parameters:
   InstanceType:
     Type: String
     Default: t3.small
+  ClientMinimumHealthyPercent:
+    Type: Number
+    MinValue: 0
+    MaxValue: 99
+    Default: 50
+    Description: The share of clients that stays in a deployment. Take 90 from 10 instances on, 75 from 4, 50 from 2, and 0 for one
   QuorumRecovery:
     Type: String
     AllowedValues: ["advise", "auto", "off"]
@@ -361,6 +367,7 @@ Resources:
             - {Name: BOOTSTRAP_EXPECT, Value: {Ref: Servers}}
             - {Name: TAG_KEY, Value: consul-cluster}
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
+            - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 100s}
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}
@@ -388,11 +395,11 @@ Resources:
           Ulimits:
             - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
           StopTimeout: 120
-          # ECS restarts a task that is unhealthy. Without a leader all are, and a restart makes nothing better: five minutes.
+          # An image before 0.3.0 lacks `health`, and exits with 64.
           HealthCheck:
-            Command: [CMD-SHELL, consul-launcher ready]
+            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
             Interval: 30
-            Timeout: 5
+            Timeout: 25
             Retries: 10
             StartPeriod: 300
           LogConfiguration:
@@ -439,6 +446,9 @@ Resources:
           Environment:
             - {Name: TAG_KEY, Value: consul-cluster}
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
+            - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
+            - {Name: CONSUL_LEAVE, Value: never}
+            - {Name: CONSUL_RECONNECT_TIMEOUT, Value: 15m}
             - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
@@ -451,9 +461,9 @@ Resources:
             - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
           StopTimeout: 30
           HealthCheck:
-            Command: [CMD-SHELL, consul-launcher ready]
+            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
             Interval: 30
-            Timeout: 5
+            Timeout: 25
             Retries: 10
             StartPeriod: 300
           LogConfiguration:
@@ -471,9 +481,8 @@ Resources:
       TaskDefinition: {Ref: ClientTask}
       SchedulingStrategy: DAEMON
       LaunchType: EC2
-      # A daemon has one place on its instance, so the old task must go before the new one comes: on half of the instances at
-      # once. With a single instance it takes 0.
-      DeploymentConfiguration: {MinimumHealthyPercent: 50, MaximumPercent: 100}
+      # A daemon has one place on its instance, so the old task must go before the new one comes.
+      DeploymentConfiguration: {MinimumHealthyPercent: {Ref: ClientMinimumHealthyPercent}, MaximumPercent: 100}
       PlacementConstraints:
         - {Type: memberOf, Expression: "attribute:consul not_exists"}
 

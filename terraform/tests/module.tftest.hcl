@@ -44,6 +44,34 @@ run "three_servers_by_default" {
   }
 }
 
+run "a_large_fleet_deploys_a_tenth_of_its_clients_at_once" {
+  command = plan
+
+  override_data {
+    target = data.aws_ecs_cluster.client
+    values = { registered_container_instances_count = 40 }
+  }
+
+  assert {
+    condition     = aws_ecs_service.client.deployment_minimum_healthy_percent == 90
+    error_message = "Most clients must stay."
+  }
+}
+
+run "a_small_fleet_can_deploy" {
+  command = plan
+
+  override_data {
+    target = data.aws_ecs_cluster.client
+    values = { registered_container_instances_count = 2 }
+  }
+
+  assert {
+    condition     = aws_ecs_service.client.deployment_minimum_healthy_percent == 50
+    error_message = "One of two clients must be allowed to stop."
+  }
+}
+
 run "rotation_changes_only_what_is_asked_for" {
   variables {
     rotation                = { agent_token = 2, server_certificate = 2 }

@@ -223,8 +223,8 @@ final class ExamplesProcessIT {
         assertEquals(List.of(), entryPoint, "another entry point than the image's");
         assertTrue(planned(container).contains("  -retry-join "));
         assertEquals(
-                "[\"CMD-SHELL\",\"consul-launcher ready\"]",
-                container.get("healthCheck").toString());
+                List.of("CMD-SHELL", "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"),
+                words(container.get("healthCheck")));
     }
 
     /// What `plan` prints for a container, after it has succeeded.

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.testkit.Command;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -19,8 +21,18 @@ final class SecureTemplateProcessIT {
     private static final String TEMPLATE = "docs/examples/cluster.yaml";
 
     @Test
-    void changesNoResourceOfAnExistingStack() {
-        assertEquals(resources("src/test/resources/earlier-releases/f3ecaa7/cluster.yaml"), resources(TEMPLATE));
+    void changesOnlyTheContainersOfAnExistingStack() {
+        JsonNode existing = resources("src/test/resources/earlier-releases/f3ecaa7/cluster.yaml");
+
+        assertEquals(withoutContainerSettings(existing), withoutContainerSettings(resources(TEMPLATE)));
+    }
+
+    /// A change of these is an ordinary deployment.
+    private static JsonNode withoutContainerSettings(JsonNode stack) {
+        for (JsonNode containers : stack.findValues("ContainerDefinitions")) {
+            containers.forEach(container -> ((ObjectNode) container).remove(List.of("Environment", "HealthCheck")));
+        }
+        return stack;
     }
 
     @ParameterizedTest
