@@ -69,7 +69,7 @@ public final class Main {
         int exitCode = 0;
         for (Run run : runs) {
             String result = results.getOrDefault(run, "FAILED");
-            System.out.println(String.format("%-17s %s", run.label(), result));
+            System.out.println(String.format("%-18s %s", run.label(), result));
             if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
                 exitCode = 1;
             }
@@ -114,9 +114,10 @@ public final class Main {
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");
         System.err.println("  --times N   plays each scenario N times, 99 at most");
+        System.err.println("  --revision REV  as the first option: with the launcher and the examples of that commit");
         System.err.println("scenarios:");
         for (Scenario scenario : Scenario.values()) {
-            System.err.println(String.format("  %-17s %s", scenario.label(), scenario.what()));
+            System.err.println(String.format("  %-18s %s", scenario.label(), scenario.what()));
         }
         System.exit(64);
         throw new IllegalStateException("unreachable");

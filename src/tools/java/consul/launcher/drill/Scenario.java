@@ -5,6 +5,7 @@ import static consul.launcher.testkit.Unchecked.read;
 import consul.launcher.drill.Replacement.Order;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,8 @@ enum Scenario {
     FIVE("5 servers, 3 terminated and replaced: one survivor recovers, the other follows it"),
     FIVE_BY_HAND("5 servers, 3 terminated: the same plan on both survivors, applied by hand on one"),
     CLIENTS("a client whose every server was replaced finds the new ones"),
+    CLIENT_TASKS("a client's task is replaced, then it is cut off, then its instance vanishes"),
+    EMPTIED("a follower returns at once without its data, and only the launcher's search by tag works"),
     OWN_NAMES("3 servers with names of their own, one without a launcher at first: recovered, then restored"),
     LARGE_VALUE("3 losses with a KV value of 512 KiB in the log: recovered by auto, by hand, and without a snapshot"),
     REFRESH("the autoscaling group replaces 3 servers, one at a time: the quorum is never lost"),
@@ -55,8 +58,12 @@ enum Scenario {
     SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
     SECURE_MAJORITY("with ACLs and TLS, 2 of 3 servers are terminated and replaced"),
     SECURE_RESTORED("with ACLs and TLS, all servers are lost, and the new ones have other tokens than the snapshot"),
-    SECURE_RUNNING("a running cluster gets ACLs, TLS and a gossip key by three deployments"),
-    SECURE_ROTATION("its tokens, certificate, authority and gossip key are replaced"),
+    SECURE_RUNNING("under ECS a running cluster gets ACLs, TLS and a gossip key by three deployments"),
+    SECURE_ROTATION("under ECS its tokens, certificate, authority and gossip key are replaced"),
+    ECS_OUTAGE("under ECS 2 of 3 servers are lost, and nobody acts: no useful task is replaced, and DNS goes on"),
+    ECS_DEPLOYMENT("ECS deploys the servers: writes and lookups go on"),
+    ECS_BAD_DEPLOYMENT("ECS deploys a wrong certificate: it stops at one server"),
+    ECS_RESTORED("under ECS all servers are lost, and a client starts before the restore: every client works again"),
     RECOVERY_KILL("the operator is killed at each step of a recovery"),
     RECOVERY_HANG_1("the operator is frozen at each step of a recovery, up to the last copy"),
     RECOVERY_HANG_2("the operator is frozen at each later step of a recovery"),
@@ -85,7 +92,7 @@ enum Scenario {
 
     /// Those of `--secure`, which `--all` includes.
     static Set<Scenario> secure() {
-        return EnumSet.range(SECURE, SECURE_ROTATION);
+        return EnumSet.range(SECURE, ECS_RESTORED);
     }
 
     String label() {
@@ -111,7 +118,9 @@ enum Scenario {
 
     /// Whether it measures how long writes stop, which needs Consul's default timing.
     boolean measuresWrites() {
-        return isReplacement() || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
+        return isReplacement()
+                || this == ECS_DEPLOYMENT
+                || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
     /// Variables of every launcher, instead of the usual ones.
@@ -140,6 +149,7 @@ enum Scenario {
         }
         switch (this) {
             case OWN_NAMES -> new OwnNamesDrill(stage).play();
+            case CLIENT_TASKS -> new ClientDrill(stage).play();
             case LARGE_VALUE -> new LargeValueDrill(stage).play();
             case ROLLING_RESTART -> new RollingRestart(stage).play();
             case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
@@ -186,6 +196,7 @@ enum Scenario {
             case FIVE -> five(stage);
             case FIVE_BY_HAND -> fiveByHand(stage);
             case CLIENTS -> clients(stage);
+            case EMPTIED -> emptied(stage);
             case REFRESH, REFRESH_FIVE -> new Replacement(stage).replace(stage.servers(), 1, Order.TERMINATE);
             case REFRESH_HALF, REFRESH_FIVE_HALF -> new Replacement(stage).replace(stage.servers(), 2, Order.TERMINATE);
             case REBALANCE -> new Replacement(stage).replace(stage.servers(), 2, Order.LAUNCH);
@@ -353,6 +364,27 @@ enum Scenario {
         stage.figure("client has servers after the loss", lost, Instant.now());
     }
 
+    /// The leader goes on sending its log to that address, until autopilot removes the old raft id. So the server has
+    /// raft state, and is nobody's peer.
+    private static void emptied(Stage stage) {
+        String leader = stage.servers().getFirst().leader().orElseThrow();
+        LocalAgent follower = stage.servers().stream()
+                .filter(agent -> !leader.equals(agent.spec().address() + ":8300"))
+                .findFirst()
+                .orElseThrow();
+        follower.kill();
+        Unchecked.delete(follower.data());
+        stage.joinByLauncherOnly();
+        LocalAgent again = stage.restart(follower);
+
+        stage.until(
+                again + " to vote",
+                () -> stage.cluster().ask(again, "ready", "--voter").exitCode() == 0);
+        stage.awaitVoters(again, 3);
+        Stage.require(!again.log().contains("voters alive"), "no lost quorum is reported");
+        requireUntouched(stage);
+    }
+
     /// @return when the last was terminated
     private static Instant loseOthers(Stage stage, LocalAgent survivor) {
         return lose(
@@ -402,7 +434,7 @@ enum Scenario {
         requireNothingApplied(stage);
     }
 
-    private static String planOf(LocalAgent agent) {
+    static String planOf(LocalAgent agent) {
         String log = agent.log();
         int at = log.lastIndexOf("recovery apply ") + "recovery apply ".length();
         return log.substring(at, at + 12);

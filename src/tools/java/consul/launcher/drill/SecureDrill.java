@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Three servers and a client with ACLs and TLS from variables. The deployments are those of docs/acl.md.
+/// Three servers and clients with ACLs and TLS from variables. The deployments are those of docs/acl.md.
 final class SecureDrill {
 
     private static final Duration LONGEST_WAIT_FOR_TOKENS = Duration.ofSeconds(10);
@@ -34,29 +34,44 @@ final class SecureDrill {
     }
 
     void play(Scenario scenario) {
-        if (scenario == Scenario.SECURE_RUNNING) {
-            secureRunningCluster();
-            return;
+        if (scenario != Scenario.SECURE_RUNNING) {
+            secure();
         }
+        switch (scenario) {
+            case SECURE -> newCluster();
+            case SECURE_REFRESH, SECURE_MAJORITY, SECURE_RESTORED -> playWithoutEcs(scenario);
+            default -> playUnderEcs(scenario);
+        }
+    }
+
+    private void secure() {
         use(ClusterSecrets.all(cluster));
         cluster.useToken(secret(MANAGEMENT));
         stage.set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
         stage.set("CONSUL_SNAPSHOT_RESTORE", "auto");
-        if (scenario == Scenario.SECURE) {
-            newCluster();
-            return;
-        }
+    }
+
+    private void playWithoutEcs(Scenario scenario) {
         stage.form(3);
         stage.launchClient();
         checks().applicationRegistersAndResolves();
         switch (scenario) {
             case SECURE_REFRESH -> new Replacement(stage).replace(stage.servers(), 1, Replacement.Order.TERMINATE);
             case SECURE_MAJORITY -> Scenario.majority(stage);
-            case SECURE_RESTORED -> restore();
-            case SECURE_ROTATION -> rotate();
-            default -> throw new IllegalStateException(scenario.label());
+            default -> restore();
         }
         checkApplications();
+    }
+
+    private void playUnderEcs(Scenario scenario) {
+        try (EcsCluster ecs = new EcsCluster(stage)) {
+            ecs.form();
+            switch (scenario) {
+                case SECURE_RUNNING -> secureRunningCluster(ecs);
+                case SECURE_ROTATION -> rotate(ecs);
+                default -> new EcsDrill(stage, ecs).play(scenario);
+            }
+        }
     }
 
     private void newCluster() {
@@ -87,53 +102,55 @@ final class SecureDrill {
         requireNoLoss();
     }
 
-    private void secureRunningCluster() {
-        stage.form(3);
-        stage.launchClient();
+    private void secureRunningCluster(EcsCluster ecs) {
+        Instant began = Instant.now();
         use(ClusterSecrets.all(cluster));
 
         stage.set("CONSUL_ACL_POLICY", "allow");
         stage.set("CONSUL_TLS_VERIFY", "none");
         stage.configure("\"encrypt_verify_incoming\": false, \"encrypt_verify_outgoing\": false");
-        deployServers();
+        deployServers(ecs);
         stage.set(AUTHORITY, "");
-        deployClient();
+        deployClients(ecs);
 
         cluster.useToken(secret(MANAGEMENT));
         stage.set(AUTHORITY, secret(AUTHORITY));
         stage.set("CONSUL_TLS_VERIFY", "outgoing");
         stage.configure("\"encrypt_verify_incoming\": false");
-        deployServers();
-        deployClient();
+        deployServers(ecs);
+        deployClients(ecs);
 
         stage.set("CONSUL_ACL_POLICY", "deny");
         stage.set("CONSUL_TLS_VERIFY", "all");
         stage.configure("\"encrypt_verify_incoming\": true");
-        deployServers();
-        deployClient();
+        deployServers(ecs);
+        deployClients(ecs);
 
         checkApplications();
+        ecs.failService(ecs.applications().getFirst());
+        ecs.report("lookups", began);
         requireNoLoss();
     }
 
     /// The new tokens come with the first of the authority's three deployments.
-    private void rotate() {
+    private void rotate(EcsCluster ecs) {
         List<String> oldTokens = List.of(token(AGENT), token(DEFAULT), token(MANAGEMENT));
         Map<String, String> next = ClusterSecrets.certificates(cluster);
         String bothAuthorities = secret(AUTHORITY) + next.get(AUTHORITY);
 
         use(ClusterSecrets.tokens());
         stage.set(AUTHORITY, bothAuthorities);
-        deployServers();
-        deployClient();
+        deployServers(ecs);
+        deployClients(ecs);
         cluster.useToken(secret(MANAGEMENT));
         for (String old : oldTokens) {
             runCommands("A token", old);
         }
+        ecs.applications().getFirst().fail();
 
         use(next);
         stage.set(AUTHORITY, bothAuthorities);
-        deployServers();
+        deployServers(ecs);
 
         String gossipKey = runCommands("The gossip key", secret("CONSUL_ENCRYPT"))
                 .lines()
@@ -141,14 +158,31 @@ final class SecureDrill {
                 .getLast();
         stage.set("CONSUL_ENCRYPT", gossipKey);
         use(next);
-        deployServers();
-        deployClient();
+        deployServers(ecs);
+        deployClients(ecs);
 
         LocalAgent server = stage.servers().getFirst();
         Stage.require(oldTokens.stream().noneMatch(old -> knows(server, old)), "the old tokens are gone");
         String keyring = server.get("/v1/operator/keyring").orElseThrow();
         Stage.require(!keyring.contains(secret("CONSUL_ENCRYPT")), "the old gossip key is gone");
+        checkApplications();
+        requireRightServices(ecs);
         requireNoLoss();
+    }
+
+    /// The applications have registered once, with the first default token.
+    private void requireRightServices(EcsCluster ecs) {
+        Instant deployed = Instant.now();
+        try {
+            ecs.lookups().awaitRight();
+            Instant settled = Instant.now();
+            ecs.failService(ecs.applications().getLast());
+            Lookups.Tally lookups = ecs.lookups().since(settled);
+            stage.figure("missing", lookups.count(Lookups.Outcome.MISSING), 0);
+            stage.figure("wrongly passing", lookups.count(Lookups.Outcome.WRONGLY_PASSING), 0);
+        } finally {
+            ecs.report("lookups after the last deployment", deployed);
+        }
     }
 
     private String runCommands(String heading, String old) {
@@ -162,27 +196,14 @@ final class SecureDrill {
                 .stdout();
     }
 
-    /// As ECS does it: the next server is stopped when the last one's health check passes.
-    private void deployServers() {
-        for (LocalAgent server : stage.servers()) {
-            server.stop();
-            LocalAgent again = stage.restart(server);
-            stage.until(again + " to be ready", again::isReady);
-            String key = "/v1/kv/deployed/" + System.nanoTime();
-            stage.until("a write through " + again, () -> again.put(key, "value") == 200);
-        }
+    private void deployServers(EcsCluster ecs) {
+        ecs.servers().deploy();
         awaitTokens(stage.servers().getFirst());
-        stage.awaitVoters(stage.servers().getFirst(), 3);
         checks().applicationRegistersAndResolves();
     }
 
-    private void deployClient() {
-        for (LocalAgent agent : cluster.running()) {
-            if (agent.spec().role() == LocalAgent.Role.CLIENT) {
-                agent.stop();
-                stage.note("started again " + stage.start(agent.spec()));
-            }
-        }
+    private void deployClients(EcsCluster ecs) {
+        ecs.clients().deploy();
         checks().applicationRegistersAndResolves();
     }
 

@@ -19,8 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -30,6 +30,7 @@ final class Stage implements AutoCloseable {
 
     private static final int FIRST = 11;
     private static final int LAST = 29;
+    private static final int FIRST_CLIENT = 41;
     private static final int OTHER = 51;
 
     private static final String GROUP = "servers";
@@ -45,8 +46,11 @@ final class Stage implements AutoCloseable {
     private final Writes writes = new Writes(servers, this::note);
     private final String subnet;
     private final LocalCluster cluster;
-    private final Map<String, String> variables = new TreeMap<>();
-    private String configuration = "";
+    private final Map<String, String> variables = new ConcurrentHashMap<>();
+    private final Map<LocalAgent.Role, Map<String, String>> variablesOfRole = new ConcurrentHashMap<>();
+    private volatile String configuration = "";
+    private int nextClient = FIRST_CLIENT;
+    private boolean joinsOthers = true;
     private int next = FIRST;
 
     /// While servers are started by the official script: the node name of each.
@@ -119,6 +123,14 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /// As above, for a count.
+    void figure(String name, long count, long most) {
+        figure(name, count);
+        if (count > most) {
+            figure(name + " NOT REACHED", most);
+        }
+    }
+
     /// A line of the timeline.
     void note(String text) {
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
@@ -157,6 +169,11 @@ final class Stage implements AutoCloseable {
         scriptNames = Optional.of(nodeName);
     }
 
+    /// From now on Consul's own retry-join finds only the agent itself, which ends it.
+    void joinByLauncherOnly() {
+        joinsOthers = false;
+    }
+
     void useLauncher() {
         scriptNames = Optional.empty();
     }
@@ -176,6 +193,11 @@ final class Stage implements AutoCloseable {
     /// Sets a variable for the agents that are started from now on.
     void set(String name, String value) {
         variables.put(name, value);
+    }
+
+    /// The variables of a task definition. Those of [#set] beat them.
+    void setForRole(LocalAgent.Role role, Map<String, String> environment) {
+        variablesOfRole.put(role, environment);
     }
 
     /// Adds members to the configuration of the agents that are started from now on.
@@ -202,7 +224,8 @@ final class Stage implements AutoCloseable {
 
     /// Launches an instance without the servers' tag, and starts a client on it.
     LocalAgent launchClient() {
-        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000041", address(41));
+        int number = nextClient++;
+        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd000000000000" + number, address(number));
         cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=client");
         return start(spec);
     }
@@ -229,7 +252,7 @@ final class Stage implements AutoCloseable {
     private LocalAgent start(LocalAgent.Spec spec, int first, int last) {
         Map<String, String> all = cluster.variables(
                 configuration + (defaults ? "" : "\"performance\": {\"raft_multiplier\": 1}, "),
-                addresses(first, last));
+                joinsOthers ? addresses(first, last) : List.of(spec.address()));
         all.putAll(Map.of(
                 // Several agents run here.
                 "CONSUL_HTTP_ADDR", spec.address() + ":8500",
@@ -239,6 +262,7 @@ final class Stage implements AutoCloseable {
                 "CONSUL_QUORUM_RECOVERY", replaces ? "off" : "auto",
                 "CONSUL_QUORUM_RECOVERY_CONFIRM", defaults ? "60s" : "10s"));
         all.putAll(scenario.variables());
+        all.putAll(variablesOfRole.getOrDefault(spec.role(), Map.of()));
         all.putAll(variables);
         if (spec.role() == LocalAgent.Role.CLIENT) {
             all.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
@@ -283,7 +307,9 @@ final class Stage implements AutoCloseable {
         agent.kill();
         cluster.ec2().command("start", "id=" + agent.spec().id());
         LocalAgent again = start(agent.spec());
-        servers.add(again);
+        if (again.spec().role() == LocalAgent.Role.SERVER) {
+            servers.add(again);
+        }
         note("started again " + agent);
         return again;
     }
@@ -382,7 +408,7 @@ final class Stage implements AutoCloseable {
         for (LocalAgent agent : cluster.agents()) {
             List<String> lines = agent.log()
                     .lines()
-                    .filter(line -> line.contains("launcher: "))
+                    .filter(line -> line.contains("launcher: ") && !line.contains("launcher: flag "))
                     .toList();
             out.println("---- " + agent);
             lines.subList(Math.max(0, lines.size() - 25), lines.size()).forEach(out::println);

@@ -21,7 +21,7 @@ final class Writes implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 2000;
     private static final Duration NOTABLE_GAP = Duration.ofSeconds(3);
 
-    private final List<LocalAgent> servers;
+    private volatile List<LocalAgent> servers;
     private final Consumer<String> timeline;
     private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
     private final Set<LocalAgent.Spec> excluded = ConcurrentHashMap.newKeySet();
@@ -96,6 +96,11 @@ final class Writes implements AutoCloseable {
     /// Leaves out servers that aren't ready from now on, as those must who depend on the data.
     void awaitReadiness() {
         awaitsReadiness = true;
+    }
+
+    /// Writes by way of these agents from now on, as applications do by way of their clients.
+    void sendThrough(List<LocalAgent> agents) {
+        servers = agents;
     }
 
     /// Sends nothing to this server until it is included again, as a load balancer does during its restart.

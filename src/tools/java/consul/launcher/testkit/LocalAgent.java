@@ -226,8 +226,14 @@ public final class LocalAgent {
 
     /// As above, for the body of an answer with this status.
     public Optional<String> get(String path, int status) {
+        return get(path, status, ASK_MILLIS);
+    }
+
+    /// As above, for one that waits no longer than this for the answer.
+    public Optional<String> get(String path, int status, int millis) {
         try {
             HttpURLConnection connection = open(path);
+            connection.setReadTimeout(millis);
             if (connection.getResponseCode() != status) {
                 // Consul serves no more than 200 connections of a client.
                 connection.disconnect();

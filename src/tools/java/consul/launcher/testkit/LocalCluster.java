@@ -229,6 +229,15 @@ public final class LocalCluster implements AutoCloseable {
                 .run();
     }
 
+    /// Runs a line of shell in the agent's place, as a health check of the type `CMD-SHELL` is run.
+    public Running.Finished shell(LocalAgent agent, String line) {
+        return Command.of("sh", "-c", line)
+                .without("")
+                .with(agent.environment())
+                .before(launcher.resolveSibling(""))
+                .run();
+    }
+
     /// The variables of an agent that outlives all others: it joins whatever runs at these addresses, since Consul
     /// can't be told where the EC2 API is, and its launcher finds servers by their tag.
     ///

@@ -2,16 +2,11 @@ package consul.launcher.testkit;
 
 import static consul.launcher.testkit.Unchecked.io;
 
-import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -20,15 +15,6 @@ public record SecureChecks(LocalCluster cluster, String managementToken) {
 
     private static final int OK = 200;
     private static final int FORBIDDEN = 403;
-
-    /// Id 1, no flags, one question.
-    private static final byte[] DNS_HEADER = {0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0};
-
-    /// The end of the name, type A, class IN.
-    private static final byte[] DNS_TYPE_A = {0, 0, 1, 0, 1};
-
-    /// The bytes of an answer's compressed name, type, class, lifetime and length.
-    private static final int DNS_ANSWER_HEAD = 12;
 
     /// @param freeAddress for a server with a foreign certificate
     public void runAll(String freeAddress) {
@@ -63,24 +49,7 @@ public record SecureChecks(LocalCluster cluster, String managementToken) {
         String service = "{\"Name\": \"" + name + "\", \"Port\": 80}";
         LocalCluster.until("an application to register", () -> client.put("/v1/agent/service/register", service) == OK);
         String address = client.spec().address();
-        LocalCluster.until("DNS to answer", () -> address.equals(resolve(name + ".service.consul", address)));
-    }
-
-    /// Asks for an A record (RFC 1035, section 4.1). The first answer follows the question, and ends with its address.
-    private static String resolve(String name, String agent) throws IOException {
-        ByteBuffer message = ByteBuffer.allocate(512).put(DNS_HEADER);
-        for (String label : name.split("[.]")) {
-            message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
-        }
-        message.put(DNS_TYPE_A);
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.setSoTimeout(2000);
-            socket.send(new DatagramPacket(message.array(), message.position(), InetAddress.ofLiteral(agent), 8600));
-            socket.receive(new DatagramPacket(message.array(), message.capacity()));
-        }
-        byte[] address = new byte[4];
-        message.get(message.position() + DNS_ANSWER_HEAD, address);
-        return InetAddress.getByAddress(address).getHostAddress();
+        LocalCluster.until("DNS to answer", () -> Dns.resolve(name, client).equals(Optional.of(address)));
     }
 
     /// Looks at each agent's log, plan and arguments, and at the files in its configuration that others can read.

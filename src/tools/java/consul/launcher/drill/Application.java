@@ -1,0 +1,77 @@
+package consul.launcher.drill;
+
+import com.sun.net.httpserver.HttpServer;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Unchecked;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+
+/// An application beside a client. It registers two services once, without a token, each with an HTTP check.
+final class Application implements AutoCloseable {
+
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    /// For the check to run, and for its result to reach the other clients.
+    private static final Duration TIME_TO_NOTICE = CHECK_INTERVAL.plusSeconds(5);
+
+    private final LocalAgent client;
+    private final HttpServer server;
+    private volatile Instant failedAt = Instant.MAX;
+
+    Application(LocalAgent client) {
+        this.client = client.as("");
+        this.server = Unchecked.io(
+                () -> HttpServer.create(new InetSocketAddress(client.spec().address(), 0), 0));
+        serve(steady(), () -> true);
+        serve(failing(), () -> failedAt.equals(Instant.MAX));
+        server.start();
+        register(steady());
+        register(failing());
+    }
+
+    private void serve(String service, BooleanSupplier isHealthy) {
+        server.createContext("/" + service, exchange -> {
+            exchange.sendResponseHeaders(isHealthy.getAsBoolean() ? 200 : 503, -1);
+            exchange.close();
+        });
+    }
+
+    private void register(String service) {
+        String url =
+                "http://" + client.spec().address() + ":" + server.getAddress().getPort() + "/" + service;
+        String body = "{\"Name\": \"%s\", \"Check\": {\"HTTP\": \"%s\", \"Interval\": \"%ds\"}}"
+                .formatted(service, url, CHECK_INTERVAL.toSeconds());
+        LocalCluster.until(service + " to register", () -> client.put("/v1/agent/service/register", body) == 200);
+    }
+
+    LocalAgent client() {
+        return client;
+    }
+
+    /// The service that is always healthy.
+    String steady() {
+        return "steady-" + client.spec().id();
+    }
+
+    /// The service that is healthy until [#fail] is called.
+    String failing() {
+        return "failing-" + client.spec().id();
+    }
+
+    void fail() {
+        failedAt = Instant.now();
+    }
+
+    /// Whether no lookup should find the failing service any more.
+    boolean isKnownToFail() {
+        return Instant.now().minus(TIME_TO_NOTICE).isAfter(failedAt);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

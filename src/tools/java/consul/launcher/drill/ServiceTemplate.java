@@ -1,0 +1,71 @@
+package consul.launcher.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.Unchecked;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// What the shipped task definition and service of a role say, as far as the drill plays it.
+///
+/// @param environment without the variables that name a cluster, since each scenario has its own
+/// @param check the health check's line of shell
+record ServiceTemplate(
+        Map<String, String> environment,
+        String check,
+        Duration interval,
+        Duration startPeriod,
+        int retries,
+        int minimumHealthyPercent) {
+
+    private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT");
+
+    /// Reads the examples that come with a launcher, so that each revision is played with its own.
+    static ServiceTemplate of(Path launcher, LocalAgent.Role role) {
+        String name = "docs/examples/" + role.name().toLowerCase(Locale.ROOT);
+        JsonNode container = read(launcher.resolveSibling(name + "-task.json")).requiredAt("/containerDefinitions/0");
+        JsonNode service = read(launcher.resolveSibling(name + "-service.json"));
+
+        Map<String, String> environment = new TreeMap<>();
+        for (JsonNode variable : container.required("environment")) {
+            environment.put(
+                    variable.required("name").asText(),
+                    variable.required("value").asText());
+        }
+        environment.keySet().removeAll(OF_THE_CLUSTER);
+        JsonNode check = container.required("healthCheck");
+        return new ServiceTemplate(
+                environment,
+                check.requiredAt("/command/1").asText(),
+                Duration.ofSeconds(check.required("interval").asInt()),
+                Duration.ofSeconds(check.required("startPeriod").asInt()),
+                check.required("retries").asInt(),
+                service.requiredAt("/deploymentConfiguration/minimumHealthyPercent")
+                        .asInt());
+    }
+
+    private static JsonNode read(Path file) {
+        return Unchecked.io(() -> new ObjectMapper().readTree(file.toFile()));
+    }
+
+    /// The same on a faster clock.
+    ServiceTemplate fasterBy(int factor) {
+        return new ServiceTemplate(
+                environment,
+                check,
+                interval.dividedBy(factor),
+                startPeriod.dividedBy(factor),
+                retries,
+                minimumHealthyPercent);
+    }
+
+    /// For how long the check of a task that was healthy may fail.
+    Duration patience() {
+        return interval.multipliedBy(retries);
+    }
+}
