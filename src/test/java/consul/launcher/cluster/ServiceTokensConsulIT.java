@@ -32,6 +32,7 @@ final class ServiceTokensConsulIT {
     private Path directory;
 
     @AutoClose
+    @SuppressWarnings("NullAway.Init") // each test forms it on addresses of its own
     private LocalCluster cluster;
 
     private final Map<String, String> variables = new TreeMap<>(ClusterSecrets.tokens());

@@ -34,6 +34,7 @@ final class TaskDefinitionsConsulIT {
     private Path directory;
 
     @AutoClose
+    @SuppressWarnings("NullAway.Init") // each test forms it on addresses of its own
     private LocalCluster cluster;
 
     private String subnet = "";
