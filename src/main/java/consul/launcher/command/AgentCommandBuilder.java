@@ -14,6 +14,7 @@ import static consul.launcher.command.ConsulOption.RETRY_INTERVAL;
 import static consul.launcher.command.ConsulOption.RETRY_JOIN;
 import static consul.launcher.command.ConsulOption.RETRY_MAX;
 import static consul.launcher.command.ConsulOption.SERVER;
+import static consul.launcher.command.ConsulOption.STREAMING;
 import static consul.launcher.command.ConsulOption.UI;
 import static consul.launcher.command.FlagRule.automatic;
 import static consul.launcher.command.FlagRule.requested;
@@ -70,6 +71,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 automatic(node::meta),
                 requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
                 requested(lookups::dnsCache).unless(DNS_CACHE),
+                requested(lookups::blockingQueries).unless(STREAMING),
                 requested(lookups::staleReads).unless(DISCOVERY_MAX_STALE),
                 requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT));
     }

@@ -19,6 +19,7 @@ enum ConsulOption {
     RETRY_MAX("-retry-max", "retry_max"),
     LEAVE_ON_TERMINATE("leave_on_terminate"),
     DNS_CACHE("dns_config.use_cache"),
+    STREAMING("use_streaming_backend"),
     DISCOVERY_MAX_STALE("discovery_max_stale"),
     RECONNECT_TIMEOUT("advertise_reconnect_timeout");
 

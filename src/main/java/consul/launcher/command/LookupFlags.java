@@ -17,6 +17,14 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         return ifStale("dns_config{use_cache=true}");
     }
 
+    /// A stream stays with one server for minutes, even with a blank replacement that can't answer. Blocking queries go
+    /// on to the next server. Consul before 1.9 has neither streams nor this key.
+    List<Flag> blockingQueries() {
+        boolean hasStreams =
+                agent.variables().staleLookups() && !host.version().get().isBefore(1, 9);
+        return hasStreams ? ifStale("use_streaming_backend=false") : List.of();
+    }
+
     /// Any server answers reads of the catalog and of health, as it answers DNS.
     List<Flag> staleReads() {
         return ifStale("discovery_max_stale=\"" + ANY_AGE + "\"");

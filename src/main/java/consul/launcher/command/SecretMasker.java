@@ -20,8 +20,9 @@ public final class SecretMasker {
     private static final String VALUE = "(?:" + QUOTED + "|(?: *\\S*))";
 
     /// The texts of the `-hcl` flags that the launcher derives, which hold no secret.
-    private static final String OWN_HCL = "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]"
-            + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
+    private static final String OWN_HCL =
+            "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]|use_streaming_backend=false"
+                    + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
 
     private static final String HCL = "hcl(?!.(?:" + OWN_HCL + ")$)";
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 final class LookupFlagsTest {
 
     private static final String CACHE = "-hcl=dns_config{use_cache=true}";
+    private static final String NO_STREAMS = "-hcl=use_streaming_backend=false";
     private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
     private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
 
@@ -18,7 +19,8 @@ final class LookupFlagsTest {
 
     @Test
     void turnsTheDnsCacheAndStaleReadsOn() {
-        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
+        assertEquals(List.of(CACHE, NO_STREAMS, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
+        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true minor=8 agent"));
     }
 
     @Test
@@ -28,7 +30,7 @@ final class LookupFlagsTest {
                         "CONSUL_LOCAL_CONFIG",
                         "{\"discovery_max_stale\": \"5s\", \"advertise_reconnect_timeout\": \"1h\"}");
 
-        assertEquals(List.of(CACHE), settings(draft));
+        assertEquals(List.of(CACHE, NO_STREAMS), settings(draft));
     }
 
     @Test
@@ -40,7 +42,7 @@ final class LookupFlagsTest {
 
     @Test
     void showsThemUnmasked() {
-        List<String> flags = List.of(CACHE, STALE, RECONNECT);
+        List<String> flags = List.of(CACHE, NO_STREAMS, STALE, RECONNECT);
 
         assertEquals(flags, SecretMasker.words(flags));
     }

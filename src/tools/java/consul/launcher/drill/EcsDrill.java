@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 record EcsDrill(Stage stage, EcsCluster ecs) {
 
     private static final Duration LONGEST_GAP = Duration.ofSeconds(1);
-    private static final int NEW_NAMES = 10;
+    private static final int NEW_NAMES = 20;
 
     void play(Scenario scenario) {
         switch (scenario) {
@@ -37,13 +37,16 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         awaitGossip(dead);
         Instant noticed = Instant.now();
         stage.figure("gossip notices after", lost, noticed);
+        stage.figure("failed DNS lookups of new names", failedLookupsOfNewNames("alone"), 0);
         dead.forEach(_ -> ecs.servers().adopt(stage.launch()));
 
         letPass(ecs.servers().template().patience().multipliedBy(3));
         stage.figure("lookups until then", ecs.lookups().since(lost).before(noticed));
         Tally outage = ecs.report("lookups afterwards", noticed);
         stage.figure("failed DNS lookups", outage.by(Protocol.DNS).count(Outcome.FAILED), 0);
-        stage.figure("failed DNS lookups of new names", failedLookupsOfNewNames(), 0);
+        stage.figure(
+                "failed ones of new names beside blank replacements, of " + NEW_NAMES,
+                failedLookupsOfNewNames("blank"));
         stage.figure("replaced tasks with data or lookups", replacedBeside(survivor), 0);
 
         restartSurvivor(survivor);
@@ -58,10 +61,10 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
     }
 
     /// No cache has their answer.
-    private long failedLookupsOfNewNames() {
+    private long failedLookupsOfNewNames(String prefix) {
         LocalAgent client = ecs.applications().getFirst().client();
         List<Lookups.Lookup> lookups = IntStream.range(0, NEW_NAMES)
-                .mapToObj(number -> Lookups.lookUp(client, Protocol.DNS, "new-" + number, false))
+                .mapToObj(number -> Lookups.lookUp(client, Protocol.DNS, prefix + number, false))
                 .toList();
         return new Tally(lookups).count(Outcome.FAILED);
     }
