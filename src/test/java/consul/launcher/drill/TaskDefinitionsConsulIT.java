@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -114,9 +115,16 @@ final class TaskDefinitionsConsulIT {
         server.stop();
         start(server.spec(), Map.of());
 
-        LocalCluster.until("the client to fail", () -> check(client).stdout().contains("locked out"));
-        client.stop();
-        awaitService(startClient(Map.of()));
+        // Now and then Consul has renewed the certificate in time.
+        BooleanSupplier works = () -> client.get("/v1/catalog/nodes").isPresent();
+        LocalCluster.until(
+                "the client to fail, or to work",
+                () -> check(client).stdout().contains("locked out") || works.getAsBoolean());
+        if (!works.getAsBoolean()) {
+            client.stop();
+            startClient(Map.of());
+        }
+        awaitService(client);
     }
 
     private void runSnapshot(LocalAgent server, String command, String file) {

@@ -376,13 +376,22 @@ enum Scenario {
         Unchecked.delete(follower.data());
         stage.joinByLauncherOnly();
         LocalAgent again = stage.restart(follower);
+        awaitVote(stage, again);
 
-        stage.until(
-                again + " to vote",
-                () -> stage.cluster().ask(again, "ready", "--voter").exitCode() == 0);
-        stage.awaitVoters(again, 3);
+        // There the others' gossip may have found it first. After a removal nobody looks for it.
+        again.kill();
+        stage.servers().getFirst().awaitPeers(2);
+        Unchecked.delete(again.data().resolve("serf"));
+        awaitVote(stage, stage.restart(again));
         Stage.require(!again.log().contains("voters alive"), "no lost quorum is reported");
         requireUntouched(stage);
+    }
+
+    private static void awaitVote(Stage stage, LocalAgent server) {
+        stage.until(
+                server + " to vote",
+                () -> stage.cluster().ask(server, "ready", "--voter").exitCode() == 0);
+        stage.awaitVoters(server, 3);
     }
 
     /// @return when the last was terminated
