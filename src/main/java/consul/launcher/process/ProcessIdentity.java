@@ -14,13 +14,18 @@ public record ProcessIdentity(String pid, String startTicks) {
     /// Counted from the first field behind the program's name, which may have spaces.
     private static final int START_FIELD = 19;
 
-    /// Empty if there is no such process.
+    private static final String ZOMBIE = "Z";
+
+    /// Empty if there is no such process, or it has ended.
     ///
     /// @param process its directory in `/proc`
     public static Optional<ProcessIdentity> of(Path process) {
         try {
             String stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            if (fields[0].equals(ZOMBIE)) {
+                return Optional.empty();
+            }
             return Optional.of(new ProcessIdentity(stat.substring(0, stat.indexOf(' ')), fields[START_FIELD]));
         } catch (IOException e) {
             return Optional.empty();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.process.ProcessIdentity;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
 import consul.launcher.watch.HealthFile;
 import java.io.IOException;
@@ -48,6 +49,23 @@ final class HealthProcessIT {
         keep("pass", new ProcessIdentity(SELF.pid(), "1" + SELF.startTicks()), 0);
 
         assertStartsJvm();
+    }
+
+    @Test
+    void ignoresTheAnswerOfALauncherThatNobodyHasReaped() throws IOException {
+        try (Running parent =
+                Command.of("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start()) {
+            Eventually.until("its child", () -> parent.stdoutSoFar().endsWith("\n"));
+            String pid = parent.stdoutSoFar().strip();
+            ProcessIdentity child = ProcessIdentity.of(Path.of("/proc", pid)).orElseThrow();
+            keep("pass", child, 0);
+            health().exits(0);
+
+            Running.send("KILL", pid);
+            Eventually.until("its end", () -> !child.isAlive(Path.of("/proc")));
+
+            assertStartsJvm();
+        }
     }
 
     @ParameterizedTest

@@ -232,6 +232,7 @@ final class DirectoriesProcessIT extends WithScenario {
         scenario.with("CONSUL_DATA_DIR_WAIT", "0");
         scenario.with("CONSUL_ENCRYPT", "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=");
         try (SignalledAgent first = new SignalledAgent(scenario, "agent")) {
+            scenario.awaitHealthFile();
             scenario.without("CONSUL_ENCRYPT").programs().does("consul", "exit 0\n");
             for (String command : List.of(
                     "supervise agent",

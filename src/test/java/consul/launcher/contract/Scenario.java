@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Recorder;
 import consul.launcher.testkit.Recorder.Call;
 import consul.launcher.testkit.Running;
@@ -430,8 +431,18 @@ final class Scenario implements AutoCloseable {
         return Stream.of(data(), config(), work())
                 .filter(Files::exists)
                 .flatMap(top -> Unchecked.tree(top).stream())
+                .filter(file -> !file.equals(healthFile()))
                 .map(file -> home.relativize(file) + " " + io(() -> facts(file)))
                 .toList();
+    }
+
+    /// A running launcher creates it soon after Consul's start, and keeps rewriting it. So [#tree] leaves it out.
+    void awaitHealthFile() {
+        Eventually.until("the health file", () -> Files.exists(healthFile()));
+    }
+
+    private Path healthFile() {
+        return data().resolve(".launcher-health");
     }
 
     private static String facts(Path file) throws IOException {

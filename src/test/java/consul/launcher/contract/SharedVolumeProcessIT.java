@@ -43,6 +43,7 @@ final class SharedVolumeProcessIT extends WithScenario {
     void waitsWithoutAChangeAndThenPlansAnew(String mode) throws IOException {
         next.with("CONSUL_LAUNCHER_MODE", mode);
         try (SignalledAgent old = oldTask()) {
+            scenario.awaitHealthFile();
             List<String> before = scenario.tree();
             try (Running task = next.start("agent", "-node", "a b")) {
                 awaitWaiting(task);

@@ -56,7 +56,7 @@ final class IdleProcessIT {
                 "agent -node=n -advertise=127.0.0.1",
                 "agent -server -bootstrap-expect=1 -node=n -advertise=127.0.0.1"
             })
-    void runsOneThreadForAllItsWatches(String command) throws IOException {
+    void runsOneThreadForItsHealthAndOneForAllOtherWatches(String command) throws IOException {
         besideAnIdle(
                 command,
                 home.resolve("classes.log"),
@@ -64,7 +64,13 @@ final class IdleProcessIT {
                         () -> "only these threads, not " + threads(pid),
                         () -> threads(pid)
                                 .equals(List.of(
-                                        "child-exit", "java", "java", "process reaper", "process reaper", "watch"))));
+                                        "child-exit",
+                                        "health",
+                                        "java",
+                                        "java",
+                                        "process reaper",
+                                        "process reaper",
+                                        "watch"))));
     }
 
     /// Without hooks configured, a server's launcher asks no AWS API and needs no permission for one.
