@@ -34,6 +34,11 @@ locals {
     CONSUL_TERMINATION_HOOK  = local.termination_hook
   }
   snapshot_environment = var.snapshots ? { CONSUL_SNAPSHOT_URL = "s3://${aws_s3_bucket.snapshots[0].bucket}/${local.snapshot_prefix}" } : {}
+
+  # The hook holds a hung instance for 120 s, and EC2 says terminated a minute later. That time counts as possible loss.
+  recovers_by_itself   = lower(lookup(var.server_environment, "CONSUL_QUORUM_RECOVERY", "")) == "auto"
+  recovery_environment = local.recovers_by_itself ? { CONSUL_QUORUM_RECOVERY_MAX_LOSS = "5m" } : {}
+
   example_environment = {
     for agent, container in local.example_containers : agent => { for pair in container.environment : pair.name => pair.value }
   }
@@ -43,6 +48,7 @@ locals {
       local.common_environment,
       local.server_environment,
       local.snapshot_environment,
+      local.recovery_environment,
       var.server_environment,
     )
     client = merge(local.example_environment.client, local.common_environment, var.client_environment)

@@ -85,6 +85,7 @@ Mappings:
 
 Conditions:
   KeepsSnapshots: {"Fn::Equals": [{Ref: Snapshots}, "on"]}
+  RecoversByItself: {"Fn::Equals": [{Ref: QuorumRecovery}, auto]}
   HasAcl: {"Fn::Not": [{"Fn::Equals": [{Ref: Acl}, "off"]}]}
   ServersHaveTls: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
   # A client with the CA insists on TLS, so it gets it one step after the servers.
@@ -372,6 +373,8 @@ Resources:
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}
             - {Name: CONSUL_QUORUM_RECOVERY, Value: {Ref: QuorumRecovery}}
+            # The hook holds a hung instance for 120 s, and EC2 says terminated a minute later. That time counts as possible loss.
+            - "Fn::If": [RecoversByItself, {Name: CONSUL_QUORUM_RECOVERY_MAX_LOSS, Value: 5m}, {Ref: "AWS::NoValue"}]
             - Name: CONSUL_SNAPSHOT_URL
               Value: {"Fn::If": [KeepsSnapshots, {"Fn::Sub": "s3://${SnapshotBucket}/consul"}, ""]}
             - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]

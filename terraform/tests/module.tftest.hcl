@@ -72,6 +72,19 @@ run "a_small_fleet_can_deploy" {
   }
 }
 
+run "automatic_recovery_outlasts_the_termination_hook" {
+  command = plan
+
+  variables {
+    server_environment = { CONSUL_QUORUM_RECOVERY = "auto" }
+  }
+
+  assert {
+    condition     = local.environment.server.CONSUL_QUORUM_RECOVERY_MAX_LOSS == "5m"
+    error_message = "The limit must cover the time for which the hook holds a hung instance."
+  }
+}
+
 run "rotation_changes_only_what_is_asked_for" {
   variables {
     rotation                = { agent_token = 2, server_certificate = 2 }
