@@ -32,11 +32,7 @@ final class DrillConsulIT {
         PrintStream out = System.out;
         try (Stage stage = new Stage(LAUNCHER, RealConsul.find(), directory, Run.quick(Scenario.REFRESH), out)) {
             stage.form(3);
-            String leader = stage.servers().getFirst().leader().orElse("");
-            LocalAgent follower = stage.servers().stream()
-                    .filter(server -> !leader.startsWith(server.spec().address() + ":"))
-                    .findFirst()
-                    .orElseThrow();
+            LocalAgent follower = stage.follower();
 
             new Replacement(stage).replace(List.of(follower), 1, Replacement.Order.TERMINATE);
 

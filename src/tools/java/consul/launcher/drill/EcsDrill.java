@@ -40,7 +40,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         stage.figure("failed DNS lookups of new names", failedLookupsOfNewNames("alone"), 0);
         dead.forEach(_ -> ecs.servers().adopt(stage.launch()));
 
-        letPass(ecs.servers().template().patience().multipliedBy(3));
+        stage.letPass(ecs.servers().template().patience().multipliedBy(3));
         stage.figure("lookups until then", ecs.lookups().since(lost).before(noticed));
         Tally outage = ecs.report("lookups afterwards", noticed);
         stage.figure("failed DNS lookups", outage.by(Protocol.DNS).count(Outcome.FAILED), 0);
@@ -83,7 +83,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         stage.note("the survivor's task ends");
         stage.cluster().agent(survivor.spec().id()).kill();
         ServiceTemplate template = ecs.servers().template();
-        letPass(template.startPeriod().plus(template.patience().multipliedBy(2)));
+        stage.letPass(template.startPeriod().plus(template.patience().multipliedBy(2)));
         ecs.report("lookups after the survivor's restart", restarted);
         stage.figure("replaced tasks after it", replacedBeside(survivor) - before, 0);
     }
@@ -171,13 +171,5 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
                     "a read through " + client,
                     () -> client.get("/v1/catalog/nodes?consistent").isPresent());
         }
-    }
-
-    /// The length of an outage, not a wait for something.
-    private void letPass(Duration time) {
-        stage.note("nobody acts for " + time.toSeconds() + " s");
-        Instant end = Instant.now().plus(time);
-        Eventually.until(
-                "the time to pass", time.multipliedBy(2), () -> Instant.now().isAfter(end));
     }
 }

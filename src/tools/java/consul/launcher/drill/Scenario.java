@@ -20,7 +20,12 @@ enum Scenario {
     MINORITY("3 servers, 1 terminated and replaced: the quorum lives, nothing is done"),
     MAJORITY("3 servers, 2 terminated and replaced: recovered by the survivor"),
     LEADER_SURVIVES("3 servers, the leader is the one that is left: recovered by it"),
-    LATE("3 servers, 2 terminated, EC2 says so later than the loss allows: a person decides"),
+    LATE("3 servers, 2 terminated, EC2 says so later than the loss allows: a person accepts it"),
+    FULL_DISK("a follower's disk is full for a while, then the others are terminated: the stated loss is true"),
+    HUNG("2 servers hang, and a hook holds their instances: recovered with the templates' limit"),
+    SURVIVOR_AWAY("2 terminated, and the survivor is down while the second replacement joins: its data stays"),
+    EMPTY_CLUSTER("2 terminated, the third stopped, and 3 blank servers found a cluster: the data stays"),
+    LAST_COPY("2 terminated, and the third is about to be: it recovers, and hands the data on"),
     RESTARTED("3 servers, 2 terminated, and the task of the third is restarted meanwhile: recovered nevertheless"),
     KILLED("3 servers, 2 terminated, and the launcher of the third is killed in the midst of the recovery"),
     STOPPED("3 servers, 2 stopped: they may come back, so nothing is done, and they do"),
@@ -127,6 +132,9 @@ enum Scenario {
     Map<String, String> variables() {
         return switch (this) {
             case LATE -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5s");
+            case FULL_DISK -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "30s");
+            case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
+            case LAST_COPY -> Map.of("CONSUL_QUORUM_RECOVERY", "auto");
             case FIVE_BY_HAND -> Map.of("CONSUL_QUORUM_RECOVERY", "advise");
             default -> Map.of();
         };
@@ -150,6 +158,7 @@ enum Scenario {
         switch (this) {
             case OWN_NAMES -> new OwnNamesDrill(stage).play();
             case CLIENT_TASKS -> new ClientDrill(stage).play();
+            case LATE, FULL_DISK, HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, LAST_COPY -> new UntidyDrill(stage).play(this);
             case LARGE_VALUE -> new LargeValueDrill(stage).play();
             case ROLLING_RESTART -> new RollingRestart(stage).play();
             case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
@@ -183,7 +192,6 @@ enum Scenario {
             case MINORITY -> minority(stage);
             case MAJORITY -> majority(stage);
             case LEADER_SURVIVES -> leaderSurvives(stage);
-            case LATE -> late(stage);
             case RESTARTED -> restarted(stage);
             case KILLED -> killed(stage);
             case STOPPED -> stopped(stage);
@@ -226,13 +234,6 @@ enum Scenario {
                 .orElseThrow();
         recovered(stage, survivor, loseOthers(stage, survivor));
         Stage.require(stage.applied() == 1, "one plan was applied");
-    }
-
-    private static void late(Stage stage) {
-        LocalAgent survivor = stage.servers().getFirst();
-        loseOthers(stage, survivor);
-        stage.awaitLog(survivor, "more acknowledged writes may be lost than is allowed");
-        requireNothingApplied(stage);
     }
 
     private static void restarted(Stage stage) {
@@ -367,11 +368,7 @@ enum Scenario {
     /// The leader goes on sending its log to that address, until autopilot removes the old raft id. So the server has
     /// raft state, and is nobody's peer.
     private static void emptied(Stage stage) {
-        String leader = stage.servers().getFirst().leader().orElseThrow();
-        LocalAgent follower = stage.servers().stream()
-                .filter(agent -> !leader.equals(agent.spec().address() + ":8300"))
-                .findFirst()
-                .orElseThrow();
+        LocalAgent follower = stage.follower();
         follower.kill();
         Unchecked.delete(follower.data());
         stage.joinByLauncherOnly();
@@ -395,7 +392,7 @@ enum Scenario {
     }
 
     /// @return when the last was terminated
-    private static Instant loseOthers(Stage stage, LocalAgent survivor) {
+    static Instant loseOthers(Stage stage, LocalAgent survivor) {
         return lose(
                 stage,
                 stage.servers().stream().filter(agent -> agent != survivor).toList());

@@ -4,6 +4,7 @@ import static consul.launcher.testkit.Unchecked.io;
 import static consul.launcher.testkit.Unchecked.read;
 
 import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
@@ -61,7 +62,7 @@ final class Stage implements AutoCloseable {
     Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
         this.scenario = run.scenario();
         this.defaults = run.defaults();
-        this.replaces = scenario.isReplacement();
+        this.replaces = scenario.isReplacement() || scenario == Scenario.LAST_COPY;
         this.hooks = run.hooks();
         this.out = out;
         io(() -> Files.createDirectories(directory));
@@ -301,6 +302,13 @@ final class Stage implements AutoCloseable {
         note(command + " " + agent);
     }
 
+    /// Ends an instance that hangs, and that EC2 calls `terminated` only after so many seconds.
+    void terminateSlowly(LocalAgent agent, int seconds) {
+        servers.remove(agent);
+        freeze(agent, true);
+        cluster.ec2().command("terminate", "id=" + agent.spec().id() + ",after=" + seconds);
+    }
+
     /// Starts the agent again on its instance, after whatever ended it.
     LocalAgent restart(LocalAgent agent) {
         servers.remove(agent);
@@ -319,6 +327,23 @@ final class Stage implements AutoCloseable {
         agent.processes("consul")
                 .forEach(process -> Running.send(frozen ? "STOP" : "CONT", Long.toString(process.pid())));
         note((frozen ? "cut off " : "connected again ") + agent);
+    }
+
+    /// The length of a fault, not a wait for something.
+    void letPass(Duration time) {
+        note("nobody acts for " + time.toSeconds() + " s");
+        Instant end = Instant.now().plus(time);
+        Eventually.until(
+                "the time to pass", time.multipliedBy(2), () -> Instant.now().isAfter(end));
+    }
+
+    /// A server that doesn't lead.
+    LocalAgent follower() {
+        String leader = servers.getFirst().leader().orElseThrow();
+        return servers.stream()
+                .filter(agent -> !leader.equals(agent.spec().address() + ":8300"))
+                .findFirst()
+                .orElseThrow();
     }
 
     void until(String what, Callable<Boolean> condition) {

@@ -1,0 +1,173 @@
+package consul.launcher.drill;
+
+import consul.launcher.testkit.Command;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Losses in which a disk is full, instances hang, or the survivor is away or about to end.
+record UntidyDrill(Stage stage) {
+
+    private static final String TOO_LARGE = "more acknowledged writes may be lost than is allowed";
+    private static final Pattern BOUND = Pattern.compile("loss: at most (\\d+) s");
+
+    /// Longer than the 63 s after which blank servers take an unreachable one for blank.
+    private static final Duration ABSENCE = Duration.ofSeconds(80);
+
+    /// The termination hook's 120 s, and EC2's time to say `terminated`.
+    private static final int HELD_SECONDS = 180;
+
+    void play(Scenario scenario) {
+        stage.form(3);
+        switch (scenario) {
+            case LATE -> late();
+            case FULL_DISK -> fullDisk();
+            case HUNG -> hung();
+            case SURVIVOR_AWAY -> survivorAway();
+            case EMPTY_CLUSTER -> emptyCluster();
+            case LAST_COPY -> lastCopy();
+            default -> throw new IllegalStateException(scenario.label());
+        }
+    }
+
+    private void late() {
+        LocalAgent survivor = stage.servers().getFirst();
+        Scenario.loseOthers(stage, survivor);
+        stage.awaitLog(survivor, TOO_LARGE);
+        acceptLoss(survivor);
+    }
+
+    /// A limit on the size of Consul's files stands for the full disk, since it needs no root.
+    private void fullDisk() {
+        LocalAgent survivor = stage.follower();
+        limitFiles(survivor, "1");
+        Instant full = Instant.now();
+        stage.letPass(Duration.ofSeconds(40));
+        String answer = stage.cluster().ask(survivor, "ready").stdout();
+        stage.figure("ready with a full disk", answer.contains("behind") ? 0 : 1, 0);
+
+        stage.endWrites();
+        Duration unstored = Duration.between(full, Instant.now());
+        Scenario.loseOthers(stage, survivor);
+        limitFiles(survivor, "unlimited");
+        Duration bound = Duration.ofSeconds(statedLoss(survivor));
+        stage.figure("writes that it didn't store", unstored);
+        stage.figure("stated loss", bound);
+        Stage.require(bound.compareTo(unstored) >= 0, "the stated loss is true");
+        acceptLoss(survivor);
+    }
+
+    private void limitFiles(LocalAgent agent, String bytes) {
+        for (ProcessHandle consul : agent.processes("consul")) {
+            Command.of("prlimit", "--pid", consul.pid(), "--fsize=" + bytes + ":")
+                    .run()
+                    .exits(0);
+        }
+        stage.note("files of " + agent + " may have this size: " + bytes);
+    }
+
+    private static int statedLoss(LocalAgent survivor) {
+        return LocalCluster.value(
+                () -> "a plan on " + survivor,
+                () -> BOUND.matcher(survivor.log())
+                        .results()
+                        .map(found -> Integer.parseInt(found.group(1)))
+                        .findFirst());
+    }
+
+    private void acceptLoss(LocalAgent survivor) {
+        stage.awaitLog(survivor, "By hand: consul-launcher recovery apply ");
+        stage.cluster().ask(survivor, "recovery", "apply", "--yes").exits(1);
+        Stage.require(stage.applied() == 0, "neither auto nor --yes alone applies the plan");
+        String loss = "--accept-loss=" + statedLoss(survivor) + "s";
+        stage.cluster().ask(survivor, "recovery", "apply", "--yes", loss).exits(0);
+        stage.awaitVoters(survivor, 3);
+        stage.lost();
+    }
+
+    /// With the limit that the templates set for `auto`.
+    private void hung() {
+        LocalAgent survivor = stage.servers().getFirst();
+        List<LocalAgent> others = stage.servers().subList(1, 3);
+        others.forEach(agent -> stage.terminateSlowly(agent, HELD_SECONDS));
+        others.forEach(_ -> stage.launch());
+        stage.letPass(Duration.ofSeconds(HELD_SECONDS));
+        stage.figure("stated loss", Duration.ofSeconds(statedLoss(survivor)));
+        requireRecovery(survivor);
+    }
+
+    private void survivorAway() {
+        LocalAgent survivor = stage.servers().getFirst();
+        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
+        stage.awaitLog(survivor, "EC2 says that");
+        LocalAgent first = stage.launch();
+        first.awaitStatus(survivor.spec().id(), "alive");
+
+        survivor.kill();
+        LocalAgent second = stage.launch();
+        stage.letPass(ABSENCE);
+        stage.figure(
+                "replacements with a leader",
+                Stream.of(first, second)
+                        .filter(agent -> agent.leader().isPresent())
+                        .count(),
+                0);
+        requireRecovery(stage.restart(survivor));
+    }
+
+    /// Three blank servers found a cluster while the survivor's instance is stopped.
+    private void emptyCluster() {
+        stage.endWrites();
+        LocalAgent survivor = stage.servers().getFirst();
+        stage.letPass(Duration.ofSeconds(35));
+        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
+        stage.awaitLog(survivor, "EC2 says that");
+        stage.lose(survivor, "stop");
+        List<LocalAgent> founders = List.of(stage.launch(), stage.launch(), stage.launch());
+        stage.letPass(Duration.ofSeconds(60));
+        Stage.require(founders.getFirst().leader().isPresent(), "the blank servers have founded a cluster");
+        Stage.require(founders.stream().noneMatch(LocalAgent::isReady), "the empty cluster isn't ready");
+        stage.awaitAnyLog(survivor.spec().id() + " may hold the data");
+
+        LocalAgent refused = stage.restart(survivor);
+        refused.process().await().exits(1);
+        stage.awaitLog(refused, "which that leader would replace");
+
+        // The steps of docs/recovery.md.
+        founders.forEach(agent -> stage.lose(agent, "terminate"));
+        LocalAgent again = stage.restart(refused);
+        stage.launch();
+        stage.launch();
+        requireRecovery(again);
+    }
+
+    private void lastCopy() {
+        LocalAgent survivor = stage.servers().getFirst();
+        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
+        stage.announceTermination(survivor);
+        LocalAgent heir = stage.launch();
+        stage.launch();
+        stage.launch();
+
+        stage.until(
+                "the survivor's hook to end",
+                () -> !stage.cluster().ec2().groupWaitsFor(survivor.spec().id()));
+        stage.lose(survivor, "terminate");
+        stage.awaitVoters(heir, 3);
+        requireData();
+    }
+
+    private void requireRecovery(LocalAgent survivor) {
+        stage.awaitVoters(survivor, 3);
+        requireData();
+    }
+
+    /// The dead servers alone may have had the last writes.
+    private void requireData() {
+        Stage.require(stage.lost() < 10, "the data is there");
+    }
+}
