@@ -9,14 +9,17 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.TlsException;
 import consul.launcher.datadir.NewServerMark;
+import consul.launcher.health.AgentCondition;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
+import consul.launcher.watch.HealthFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -70,6 +73,10 @@ final class ReadyCommand implements Callable<Integer> {
         if (isRestoreUndecided()) {
             return Optional.of("it isn't settled yet whether this new cluster gets the state of a lost one");
         }
+        Optional<String> known = problemKnownToLauncher();
+        if (known.isPresent()) {
+            return known;
+        }
         Address address = AgentLocator.api(settings, AgentLocator.running(context));
         try {
             ConsulClient agent = new ConsulClient(address, settings, TIMEOUT);
@@ -77,6 +84,15 @@ final class ReadyCommand implements Callable<Integer> {
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /// What only this container's launcher can tell, by watching its server.
+    private Optional<String> problemKnownToLauncher() {
+        return HealthFile.read(context.settings().container().dataDirectory().value())
+                .filter(kept -> kept.owner().isAlive(context.proc()))
+                .map(kept -> kept.health().condition().state())
+                .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.FOUNDING)::contains)
+                .map(AgentCondition::text);
     }
 
     private boolean isRestoreUndecided() {

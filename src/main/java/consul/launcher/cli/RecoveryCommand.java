@@ -1,16 +1,21 @@
 package consul.launcher.cli;
 
 import consul.launcher.cli.RecoveryConsole.Confirmation;
+import consul.launcher.config.RecoverySettings;
 import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.recovery.Order;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /// The options and help of `recovery`. [RecoveryConsole] does the work.
 @Command(
         name = "recovery",
-        customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [HASH]",
+        customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [--accept-loss TIME] [HASH]",
         description = "Show what this server knows about a lost quorum, and recover from it.")
 final class RecoveryCommand {
 
@@ -42,19 +47,37 @@ final class RecoveryCommand {
 
     @Command(
             name = "apply",
-            customSynopsis = "consul-launcher recovery apply [--yes] [HASH]",
+            customSynopsis = "consul-launcher recovery apply [--yes] [--accept-loss TIME] [HASH]",
             description = "Apply the plan on this server. Writes that only the lost servers had are lost.")
     int apply(
             @Option(
                             names = {"--yes", "-yes"},
                             description = "Don't ask for confirmation.")
                     boolean yes,
+            @Option(
+                            names = {"--accept-loss", "-accept-loss"},
+                            paramLabel = "TIME",
+                            defaultValue = "0s",
+                            converter = LossConverter.class,
+                            description = "Accept the loss of this time of writes, such as 150s, or any, although it"
+                                    + " is above CONSUL_QUORUM_RECOVERY_MAX_LOSS.")
+                    Duration acceptedLoss,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "HASH",
                             defaultValue = "",
                             description = "Apply the plan only if it still has this hash.")
                     String hash) {
-        return new RecoveryConsole(context).apply(hash, yes ? Confirmation.GIVEN : Confirmation.ASK);
+        return new RecoveryConsole(context)
+                .apply(new Order(hash, acceptedLoss), yes ? Confirmation.GIVEN : Confirmation.ASK);
+    }
+
+    static final class LossConverter implements ITypeConverter<Duration> {
+
+        @Override
+        public Duration convert(String text) {
+            return RecoverySettings.parseLoss(text)
+                    .orElseThrow(() -> new TypeConversionException("'" + text + "': give a time such as 150s, or any"));
+        }
     }
 }

@@ -1,11 +1,13 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.RecoverySettings;
 import consul.launcher.config.ResourceLimits;
 import consul.launcher.container.DataDirectoryLock;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.launch.LaunchException;
 import consul.launcher.launch.LauncherContext;
+import consul.launcher.operator.recovery.Order;
 import consul.launcher.operator.recovery.OrderProgress;
 import consul.launcher.operator.recovery.OutageReport;
 import consul.launcher.operator.recovery.PlanOrder;
@@ -13,6 +15,7 @@ import consul.launcher.operator.recovery.RecoveryStatus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The work of `recovery status`, `plan` and `apply`. Each method returns the exit code.
@@ -50,35 +53,54 @@ final class RecoveryConsole {
         });
     }
 
-    /// @param wanted the hash of the plan that is meant; empty text for the current one
-    int apply(String wanted, Confirmation confirmation) {
+    /// @param wanted its hash is an empty text for the current plan
+    int apply(Order wanted, Confirmation confirmation) {
         return inDataDirectory(() -> order(confirmedPlan(wanted, confirmation)));
     }
 
-    private String confirmedPlan(String wanted, Confirmation confirmation) throws IOException {
+    private Order confirmedPlan(Order wanted, Confirmation confirmation) throws IOException {
         Optional<String> unwatched = whyUnwatched();
         if (unwatched.isPresent()) {
             throw failure(unwatched.get());
         }
         Optional<OutageReport> report = OutageReport.read(files);
         String plan = report.flatMap(OutageReport::plan).orElse("");
-        if (!plan.isEmpty() && !wanted.isEmpty() && !wanted.equals(plan)) {
-            throw failure("the plan is now " + plan + ", not " + wanted
+        if (!plan.isEmpty() && !wanted.hash().isEmpty() && !wanted.hash().equals(plan)) {
+            throw failure("the plan is now " + plan + ", not " + wanted.hash()
                     + ": read it with consul-launcher recovery plan before you apply it");
         }
         context.print(status.current(report));
         if (plan.isEmpty()) {
             throw failure("there is no plan to apply");
         }
+        Duration loss = confirmedLoss(report.flatMap(OutageReport::excessLoss), wanted.acceptedLoss(), confirmation);
         if (confirmation == Confirmation.ASK && !context.isConfirmed("Type the plan's hash to apply it: ", plan)) {
             throw failure("nothing was changed");
         }
-        return plan;
+        return new Order(plan, loss);
     }
 
-    private int order(String plan) throws IOException, InterruptedException {
+    /// `--yes` alone accepts no loss above the limit.
+    private Duration confirmedLoss(Optional<String> excess, Duration accepted, Confirmation confirmation) {
+        Duration possible = excess.flatMap(RecoverySettings::parseLoss).orElse(Duration.ZERO);
+        if (possible.compareTo(accepted) <= 0) {
+            return accepted;
+        }
+        String loss = excess.orElseThrow();
+        String question =
+                "More may be lost than CONSUL_QUORUM_RECOVERY_MAX_LOSS allows. Type " + loss + " to accept that: ";
+        if (confirmation == Confirmation.GIVEN || !context.isConfirmed(question, loss)) {
+            throw failure(
+                    "nothing was changed, since more may be lost than is allowed: to accept that, add --accept-loss "
+                            + loss);
+        }
+        return possible;
+    }
+
+    private int order(Order wanted) throws IOException, InterruptedException {
+        String plan = wanted.hash();
         PlanOrder order = new PlanOrder(files, context.clock(), Thread::sleep, this::launcherRuns);
-        OrderProgress result = order.give(plan, this::showProgress);
+        OrderProgress result = order.give(wanted, this::showProgress);
         return switch (result.stage()) {
             case VERIFIED -> context.print("plan " + plan + " is applied and verified\n");
             case STARTED ->

@@ -1,6 +1,7 @@
 package consul.launcher.config;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /// How quorum recovery behaves.
@@ -27,6 +28,11 @@ public record RecoverySettings(RecoveryMode mode, Duration confirmation, Duratio
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_CONFIRM),
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS),
                 AgentSettings.readTag(environment).map(tag -> tag.key() + "=" + tag.value()));
+    }
+
+    /// Reads a time, or `any`.
+    public static Optional<Duration> parseLoss(String text) {
+        return text.equalsIgnoreCase("any") ? Optional.of(ANY_LOSS) : Durations.parse(text.toLowerCase(Locale.ROOT));
     }
 
     /// With a wrong limit, only a person may decide.

@@ -32,7 +32,7 @@ final class ValueTypes {
     static final ValueType<Boolean> AWS_BOOLEAN = ValueType.of("true or false", "true", Booleans::ofAws);
 
     static final ValueType<Duration> TIME = ValueType.of("a time", "90s", ValueTypes::time);
-    static final ValueType<Duration> TIME_OR_ANY = ValueType.of("a time, or any", "90s", ValueTypes::timeOrAny);
+    static final ValueType<Duration> TIME_OR_ANY = ValueType.of("a time, or any", "90s", RecoverySettings::parseLoss);
     static final ValueType<Duration> TIMEOUT =
             ValueType.of("a time above 0 and at most 24h", "20s", text -> Durations.timeout(lowerCase(text)));
 
@@ -125,10 +125,6 @@ final class ValueTypes {
 
     private static Optional<Duration> time(String text) {
         return Durations.parse(lowerCase(text));
-    }
-
-    private static Optional<Duration> timeOrAny(String text) {
-        return text.equalsIgnoreCase("any") ? Optional.of(RecoverySettings.ANY_LOSS) : time(text);
     }
 
     private static Reading<Integer> serverCount(Variable<?> source, String text) {

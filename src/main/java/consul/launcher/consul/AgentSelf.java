@@ -33,7 +33,7 @@ public record AgentSelf(
     }
 
     public boolean isLeader() {
-        return raft.filter(stats -> stats.state().equals("Leader")).isPresent();
+        return raft.filter(RaftStats::isLeader).isPresent();
     }
 
     /// The servers of its latest raft configuration; none for a client.

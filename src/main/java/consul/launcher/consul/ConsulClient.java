@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
 /// Client of an agent's HTTP API, for Consul 1.8 and later. A request is made once per token, bounded in time and size;
@@ -102,21 +101,7 @@ public final class ConsulClient {
 
     /// The status that an idle launcher polls. Needs no token.
     public AgentStatus status() {
-        long asked = System.nanoTime();
-        return new AgentStatus(leader(), Optional.empty(), asked);
-    }
-
-    /// The status of a server, with the time since it last heard from the leader. Needs no token.
-    public AgentStatus statusWithContact() {
-        AgentStatus status = status();
-        if (!status.hasLeader()) {
-            // Consul may refuse the read then, and logs each refusal as an error.
-            return status;
-        }
-        // There is no such service, so the answer is the same with and without ACLs.
-        ApiAnswer<Headers> staleRead = transport.headers(get("/v1/health/service/consul-launcher-none?stale"));
-        return new AgentStatus(
-                status.leader(), staleRead.toOptional().flatMap(AgentStatus::lastContact), status.asked());
+        return new AgentStatus(leader());
     }
 
     /// The leader's raft address, empty if this agent knows none. Needs no token.

@@ -50,6 +50,10 @@ public record RaftStats(
                 RaftServer.printed(Json.text(json, "latest_configuration")));
     }
 
+    public boolean isLeader() {
+        return state.equals("Leader");
+    }
+
     /// Whether it holds nothing: it was never part of a cluster, or lost its disk. Asked for its raft configuration,
     /// such a server waits for a leader and then refuses.
     public boolean isBlank() {

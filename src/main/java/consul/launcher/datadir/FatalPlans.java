@@ -56,7 +56,7 @@ public final class FatalPlans {
             String what = "Consul ended with exit code " + exitCode + " while it took plan " + hash + " in";
             remember(hash, what);
             files.takeBack();
-            log.error(what + ": the plan is taken back, Consul starts with its old state");
+            log.error(what + ": the plan is taken back, Consul starts without it");
             return true;
         } catch (IOException e) {
             log.error("Consul has ended, and plan " + hash + " can't be taken back: " + e.getMessage());

@@ -19,8 +19,8 @@ public final class RecoveryFiles {
 
     public static final String LEDGER = "launcher/ledger";
 
-    /// When the own log was last known to be complete. The launcher writes it, so it is newer than the ledger's.
-    public static final String COMPLETE = "launcher/complete";
+    /// What releases up to 0.2.0 wrote in the place of the [CompleteMark].
+    private static final String EARLIER_CONTACT = "launcher/complete";
 
     /// Kept from before Consul starts with a plan until that is verified.
     private static final String JOURNAL = "launcher/journal";
@@ -98,18 +98,22 @@ public final class RecoveryFiles {
         files.delete(name);
     }
 
-    /// When the own log was last known to be complete; empty if the file is missing or damaged.
-    public Optional<Instant> completeAt() throws IOException {
+    /// The last recorded contact with a leader, for people; empty if there is none.
+    public Optional<Instant> lastContact() throws IOException {
+        Optional<CompleteMark> mark = CompleteMark.read(this);
+        if (mark.isPresent()) {
+            return mark.map(CompleteMark::at);
+        }
+        return time(EARLIER_CONTACT);
+    }
+
+    /// The time that a file holds; empty if it is missing or damaged.
+    public Optional<Instant> time(String name) throws IOException {
         try {
-            return Optional.of(Instant.parse(readOrEmpty(COMPLETE).strip()));
+            return Optional.of(Instant.parse(readOrEmpty(name).strip()));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
-    }
-
-    /// Doesn't wait for the disk: after a power failure a loss looks larger than it is.
-    public void writeComplete(Instant at) throws IOException {
-        files.writeUnsynced(COMPLETE, at + "\n");
     }
 
     /// Empty text if the file is missing or damaged.

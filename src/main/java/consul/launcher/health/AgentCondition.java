@@ -5,6 +5,11 @@ public enum AgentCondition {
     /// A client is ready. A server is ready, and has been seen to vote.
     WORKING("the agent works"),
 
+    /// As with a full or stalled disk, and while a new server gets the cluster's data.
+    LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, check its disk"),
+
+    FOUNDING("this cluster is new, and it isn't known yet whether another instance holds the data of an earlier one"),
+
     NOT_VOTING("this server is no healthy voter yet"),
 
     /// The server is ready, and its token may not ask the leader about its vote.

@@ -52,6 +52,11 @@ public final class HealthTracker {
         leader = leader.update(Leader.UNWATCHED, clock.instant());
     }
 
+    /// Whether this server's raft log is known to be far behind the leader's.
+    public boolean isLogBehind() {
+        return raftLog.isBehind();
+    }
+
     public Health health(Timed<Health.Instance> instance) {
         return new Health(
                 clock.instant(),

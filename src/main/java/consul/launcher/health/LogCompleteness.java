@@ -1,47 +1,89 @@
 package consul.launcher.health;
 
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.CompleteMark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
-/// Whether the own raft log is known to hold everything that was committed up to the last contact with a leader,
-/// which bounds the loss. Contact alone doesn't show it: a server that comes back from a partition is in contact
-/// long before its log has caught up. So after every gap, and with every new leader, the leader is asked once for
-/// the end of its log.
+/// Compares the own raft log with the leader's, poll by poll. Pure.
 ///
-/// @param leader the leader's address at that contact
-/// @param contact the last contact with a leader, or the last poll at which this server was the leader
-/// @param caughtUp whether the log has caught up since the last gap or change of leader, and so is complete
-public record LogCompleteness(String leader, Instant contact, boolean caughtUp) {
+/// Contact with a leader says nothing about the log: a follower with a full or stalled disk answers every heartbeat.
+/// So the log counts as complete only up to a time at which the leader's log had an end that the own one has reached.
+///
+/// @param contact the last one with a leader
+/// @param awaited the oldest end of the leader's log that the own one hasn't reached
+/// @param complete the last time up to which the own log is known to have every committed entry
+/// @param hasCaughtUp whether it has reached an end of the leader's log since the launcher's start
+public record LogCompleteness(
+        Contact contact, Optional<LogEnd> awaited, Optional<CompleteMark> complete, boolean hasCaughtUp) {
 
     /// A longer time without contact is a gap. Every estimate of a loss also includes this time: a follower may
     /// lack the latest entries, and a leader notices lost followers only when its lease ends, after 5 s with
     /// `raft_multiplier` 10.
     public static final Duration LAG = Duration.ofSeconds(5);
 
-    /// When the launcher starts.
-    static final LogCompleteness UNKNOWN = new LogCompleteness("", Instant.EPOCH, false);
+    /// A healthy follower needs milliseconds.
+    private static final Duration LONGEST_DELAY = Duration.ofSeconds(15);
 
-    /// Raft's log matching: a log that has the last entry of another has everything before it too. Compared with
-    /// the end of the leader's log, not with its commit index, which may be behind after an election.
-    static boolean reaches(RaftStats own, RaftStats leaders) {
-        return own.lastTerm() == leaders.lastTerm() && own.lastIndex() >= leaders.lastIndex();
+    /// @param at when the agent last heard from the leader; of a leader, when it was asked
+    record Contact(String leader, Instant at) {
+
+        /// The first contact after a gap proves nothing: a machine that was asleep takes itself for the leader for a
+        /// moment.
+        boolean continues(Contact earlier) {
+            return leader.equals(earlier.leader) && at.isAfter(earlier.at) && !at.isAfter(earlier.at.plus(LAG));
+        }
     }
 
-    /// Adds a contact with the leader. The log stays complete unless there was a gap or the leader is new.
+    /// The end of the leader's log. Its commit index wouldn't do, since that may be behind after an election.
     ///
-    /// @param at when the agent last heard from the leader, or, of a leader, when it was asked
-    LogCompleteness afterContact(Instant at, String from) {
-        return at.isAfter(contact) ? new LogCompleteness(from, at, caughtUp && continues(at, from)) : this;
+    /// @param at a time at which the leader's log went no further
+    /// @param isProof whether that leader can be trusted to have led then
+    record LogEnd(RaftStats log, Instant at, boolean isProof) {
+
+        /// Raft's log matching: a log that has the last entry of another has everything before it too.
+        boolean isReachedBy(RaftStats own) {
+            return own.lastTerm() == log.lastTerm() && own.lastIndex() >= log.lastIndex();
+        }
     }
 
-    /// Adds a contact at which the own log reached the end of the leader's. The first contact after a gap proves
-    /// nothing: a machine that was asleep takes itself for the leader for a moment.
-    LogCompleteness afterCatchingUp(Instant at, String from) {
-        return at.isAfter(contact) ? new LogCompleteness(from, at, continues(at, from)) : this;
+    static LogCompleteness atStart(Optional<CompleteMark> saved) {
+        return new LogCompleteness(new Contact("", Instant.EPOCH), Optional.empty(), saved, false);
     }
 
-    private boolean continues(Instant at, String from) {
-        return leader.equals(from) && !at.isAfter(contact.plus(LAG));
+    /// Adds a contact at which the leader's log couldn't be read.
+    LogCompleteness after(Contact now, RaftStats own) {
+        return new LogCompleteness(now, awaited, complete, hasCaughtUp).reaching(own);
+    }
+
+    /// @param leaders the leader's log, read after `asked` and before the own one
+    LogCompleteness after(Contact now, RaftStats own, RaftStats leaders, Instant asked) {
+        var end = new LogEnd(leaders, Collections.min(List.of(asked, now.at())), now.continues(contact));
+        LogCompleteness earlier = after(now, own);
+        boolean keepsWaiting =
+                earlier.awaited.isPresent() && earlier.awaited.get().log().lastTerm() == leaders.lastTerm();
+        if (keepsWaiting) {
+            return earlier;
+        }
+        return new LogCompleteness(now, Optional.of(end), earlier.complete, earlier.hasCaughtUp).reaching(own);
+    }
+
+    private LogCompleteness reaching(RaftStats own) {
+        if (awaited.isEmpty() || !awaited.get().isReachedBy(own)) {
+            return this;
+        }
+        LogEnd end = awaited.get();
+        Optional<CompleteMark> mark =
+                Optional.of(new CompleteMark(end.at(), end.log().commitIndex()));
+        return new LogCompleteness(contact, Optional.empty(), end.isProof() ? mark : complete, true);
+    }
+
+    /// Whether the own log is too far behind to answer from. One that has just started gets no time to catch up.
+    boolean isBehind(Instant now) {
+        return awaited.isPresent()
+                && (!hasCaughtUp || now.isAfter(awaited.get().at().plus(LONGEST_DELAY)));
     }
 }

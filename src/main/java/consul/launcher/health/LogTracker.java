@@ -1,5 +1,6 @@
 package consul.launcher.health;
 
+import consul.launcher.config.Docs;
 import consul.launcher.config.Log;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
@@ -7,6 +8,7 @@ import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.RecoveryFiles;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,8 +32,7 @@ final class LogTracker {
     private final InstantSource clock;
     private final Log log;
 
-    private LogCompleteness completeness = LogCompleteness.UNKNOWN;
-    private Optional<Instant> completeAt;
+    private LogCompleteness completeness;
     private String ownAddress = "";
     private Instant nextSave = Instant.MIN;
     private Instant nextComparison = Instant.MIN;
@@ -41,15 +42,15 @@ final class LogTracker {
         this.files = files;
         this.clock = clock;
         this.log = log.withoutRepetitions();
-        this.completeAt = load(files, clock.instant());
+        this.completeness = LogCompleteness.atStart(load(files, clock.instant()));
     }
 
     /// A time in the future comes from a wrong clock, and would make a loss look smaller. It is deleted.
-    private static Optional<Instant> load(RecoveryFiles files, Instant now) {
+    private static Optional<CompleteMark> load(RecoveryFiles files, Instant now) {
         try {
-            Optional<Instant> saved = files.completeAt();
-            if (saved.isPresent() && saved.get().isAfter(now)) {
-                files.delete(RecoveryFiles.COMPLETE);
+            Optional<CompleteMark> saved = CompleteMark.read(files);
+            if (saved.isPresent() && saved.get().at().isAfter(now)) {
+                files.delete(CompleteMark.FILE);
                 return Optional.empty();
             }
             return saved;
@@ -59,29 +60,28 @@ final class LogTracker {
     }
 
     Optional<Instant> completeAt() {
-        return completeAt;
+        return completeness.complete().map(CompleteMark::at);
+    }
+
+    boolean isBehind() {
+        return completeness.isBehind(clock.instant());
     }
 
     void update(AgentStatus status) {
-        if (!status.hasLeader()) {
+        if (!status.hasLeader() || clock.instant().isBefore(nextComparison)) {
             return;
         }
-        String leader = status.knownLeader().orElseThrow();
-        Optional<Duration> sinceContact = status.sinceContact();
-        if (completeness.caughtUp() && sinceContact.isPresent()) {
-            completeness = completeness.afterContact(clock.instant().minus(sinceContact.get()), leader);
-        } else if (!clock.instant().isBefore(nextComparison)) {
-            compareWithLeader(leader);
-        }
-        if (completeness.caughtUp()) {
-            save(completeness.contact());
+        Optional<CompleteMark> before = completeness.complete();
+        compareWith(status.knownLeader().orElseThrow());
+        if (!completeness.complete().equals(before)) {
+            save(completeness.complete().orElseThrow());
         }
     }
 
     /// The leader's log is read first, so that the own log has had the time to reach that end.
-    private void compareWithLeader(String leader) {
-        boolean needsLeadersLog = !completeness.caughtUp() && !leader.equals(ownAddress);
-        Optional<RaftStats> leadersLog = needsLeadersLog ? logOf(leader) : Optional.empty();
+    private void compareWith(String leader) {
+        Instant asked = clock.instant();
+        Optional<RaftStats> leadersLog = leader.equals(ownAddress) ? Optional.empty() : logOf(leader);
         Instant now = clock.instant();
         ApiAnswer<AgentReport> answer = agents.self();
         if (answer instanceof ApiAnswer.Denied) {
@@ -93,35 +93,46 @@ final class LogTracker {
         ownAddress = self.address();
         RaftStats ownLog = self.raft();
         if (ownAddress.equals(leader)) {
-            if (ownLog.state().equals("Leader")) {
-                completeness = completeness.afterCatchingUp(now, leader);
-            }
-        } else if (ownLog.lastContact().isPresent()) {
-            Instant contact = now.minus(ownLog.lastContact().get());
-            if (leadersLog.isPresent() && LogCompleteness.reaches(ownLog, leadersLog.get())) {
-                completeness = completeness.afterCatchingUp(contact, leader);
-            } else {
-                completeness = completeness.afterContact(contact, leader);
-            }
+            leadersLog = Optional.of(ownLog).filter(RaftStats::isLeader);
         }
+        if (ownLog.lastContact().isEmpty()) {
+            return;
+        }
+        var contact = new LogCompleteness.Contact(
+                leader, now.minus(ownLog.lastContact().get()));
+        if (leadersLog.isEmpty()) {
+            completeness = completeness.after(contact, ownLog);
+            return;
+        }
+        warnOfAnotherCluster(leader, leadersLog.get());
+        completeness = completeness.after(contact, ownLog, leadersLog.get(), asked);
     }
 
+    /// Empty if it can't be asked, or no longer leads.
     private Optional<RaftStats> logOf(String leader) {
         String host = Member.host(leader);
         if (agents.ask(Set.of(host), LEADER_TIMEOUT).get(host) instanceof ApiAnswer.Ok(AgentReport report)) {
-            return Optional.of(report.raft());
+            return Optional.of(report.raft()).filter(RaftStats::isLeader);
         }
         return Optional.empty();
     }
 
-    private void save(Instant contact) {
-        completeAt = Optional.of(contact);
+    private void warnOfAnotherCluster(String leader, RaftStats leadersLog) {
+        Optional<CompleteMark> mark = completeness.complete();
+        if (mark.isPresent() && mark.get().isMissingFrom(leadersLog.lastIndex())) {
+            log.error("the leader " + leader + " lacks entries that this server has seen committed, up to index "
+                    + mark.get().index() + ": it leads another cluster, whose data replaces this server's; see \"An"
+                    + " empty cluster\" in " + Docs.page("recovery.md"));
+        }
+    }
+
+    private void save(CompleteMark mark) {
         if (clock.instant().isBefore(nextSave)) {
             return;
         }
         nextSave = clock.instant().plus(SAVE_INTERVAL);
         try {
-            files.writeComplete(contact);
+            mark.write(files);
         } catch (IOException e) {
             log.warn("can't save when this server's log was last complete: " + e.getMessage());
         }

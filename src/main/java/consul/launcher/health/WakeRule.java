@@ -48,7 +48,7 @@ public record WakeRule(AgentProfile agent, Health health) {
     }
 
     private Optional<Need> need(Duty duty) {
-        if (health.isTerminating() && duty != Duty.TERMINATION_HOOK && duty != Duty.SNAPSHOT) {
+        if (health.isTerminating() && !goesOnDuringTermination(duty)) {
             return Optional.empty();
         }
         return switch (duty) {
@@ -62,6 +62,17 @@ public record WakeRule(AgentProfile agent, Health health) {
             case LAUNCH_HOOK ->
                 when(health.instance().state() == Health.Instance.IN_SERVICE, Cause.IN_SERVICE, health.instance());
             case TERMINATION_HOOK -> terminationHook();
+        };
+    }
+
+    /// A server that can't leave for want of a quorum may hold the only copy of the data. It recovers, and hands the
+    /// data on, while its hook holds the instance.
+    private boolean goesOnDuringTermination(Duty duty) {
+        return switch (duty) {
+            case TERMINATION_HOOK, SNAPSHOT -> true;
+            case QUORUM -> !health.hasLeader() || health.hasReport();
+            case REJOIN -> agent.isServer();
+            case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, TOKENS, LAUNCH_HOOK -> false;
         };
     }
 

@@ -62,13 +62,17 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
         if (!settings.problems(Settings.Part.EC2_API).isEmpty()) {
             return List.of();
         }
+        ServerSearch search = askOperator(discovery, log);
+        search.problems().forEach(diagnostics::warn);
+        return search.addresses();
+    }
+
+    ServerSearch askOperator(Discovery discovery, Log log) {
         String region = identity.region().map(Sourced::value).orElse("");
         var assignment = new Message.Assignment(
                 discovery.implied(), "", region, "", SteadyClock.start().origin());
         OperatorCommand operator = OperatorCommand.of(Session.available(settings.environment()), assignment);
-        ServerSearch search = ServerSearch.run(operator, log);
-        search.problems().forEach(diagnostics::warn);
-        return search.addresses();
+        return ServerSearch.run(operator, log);
     }
 
     /// Why Consul's search fails or may fail; empty if nothing is in its way.

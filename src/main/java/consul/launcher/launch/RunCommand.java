@@ -46,6 +46,7 @@ public final class RunCommand {
             CommandCheck.requireUtf8Arguments(plan);
             try (DataDirectory data = dataDirectory(plan)) {
                 if (trySetUp(plan, data)) {
+                    new EmptyClusterGuard(plan, context).run();
                     return supervise(plan, watch(plan, data));
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
@@ -88,6 +89,7 @@ public final class RunCommand {
             if (!trySetUp(plan, data)) {
                 return DATA_IN_USE;
             }
+            new EmptyClusterGuard(plan, context).run();
             watch(plan, data);
             return supervise(plan, NO_WATCH);
         }

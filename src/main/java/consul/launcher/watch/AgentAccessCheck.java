@@ -51,8 +51,10 @@ final class AgentAccessCheck {
         return phase != Phase.FOREIGN;
     }
 
-    void poll(AgentStatus status) {
-        if (!isDue(status) || backoff.skipsPoll()) {
+    /// @param isReady until then the servers may not know the token, nor this server, if its log is behind
+    void poll(AgentStatus status, boolean isReady) {
+        boolean knowsTokens = isReady && status.hasLeader();
+        if (!isDue(status, knowsTokens) || backoff.skipsPoll()) {
             return;
         }
         ApiAnswer<AgentSelf> self = agent.self();
@@ -61,7 +63,7 @@ final class AgentAccessCheck {
             return;
         }
         phase = Phase.IDENTIFIED;
-        if (!status.hasLeader()) {
+        if (!knowsTokens) {
             return;
         }
         if (self instanceof ApiAnswer.Ok && agent.hasAclsOff()) {
@@ -71,11 +73,10 @@ final class AgentAccessCheck {
         }
     }
 
-    private boolean isDue(AgentStatus status) {
+    private boolean isDue(AgentStatus status, boolean knowsTokens) {
         return switch (phase) {
             case UNCHECKED, FOREIGN -> status.leader() instanceof ApiAnswer.Ok;
-            // Without a leader the servers may not know the token.
-            case IDENTIFIED -> status.hasLeader();
+            case IDENTIFIED -> knowsTokens;
             case DONE -> false;
         };
     }

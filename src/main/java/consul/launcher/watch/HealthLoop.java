@@ -8,7 +8,6 @@ import consul.launcher.health.TaskHealth;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.BooleanSupplier;
 
 /// Keeps the [HealthFile] of a supervised agent. It has a thread of its own, since it waits long for agents that
 /// don't answer, and the [PollLoop] must go on meanwhile.
@@ -37,14 +36,14 @@ final class HealthLoop {
     }
 
     /// Looks at the agent until [#stop] is called.
-    void start(Threads threads, BooleanSupplier isReady) {
-        agent.healthFile().ifPresent(file -> threads.start("health", () -> run(file, isReady)));
+    void start(Threads threads, ReadinessCheck readiness) {
+        agent.healthFile().ifPresent(file -> threads.start("health", () -> run(file, readiness)));
     }
 
-    private void run(HealthFile file, BooleanSupplier isReady) {
+    private void run(HealthFile file, ReadinessCheck readiness) {
         try {
             while (!stopped) {
-                attempt(file, isReady.getAsBoolean());
+                attempt(file, readiness);
                 Thread.sleep(health.admitted() ? INTERVAL : SHORT_INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -52,9 +51,10 @@ final class HealthLoop {
         }
     }
 
-    private void attempt(HealthFile file, boolean isReady) {
+    private void attempt(HealthFile file, ReadinessCheck readiness) {
         try {
-            AgentCondition condition = probe.find(isReady, health.admitted());
+            AgentCondition condition =
+                    readiness.obstacle().orElseGet(() -> probe.find(readiness.isReady(), health.admitted()));
             Instant now = agent.clock().instant();
             health = health.after(condition, now);
             logChange(health.passes(now));

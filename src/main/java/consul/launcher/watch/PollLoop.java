@@ -64,7 +64,7 @@ final class PollLoop {
     /// Polls until [#stop] is called.
     void run(Sleeper sleeper, Threads threads) throws InterruptedException {
         // Without that thread, health checks ask the agent themselves.
-        attempt(() -> healthLoop.start(threads, readiness::isReady));
+        attempt(() -> healthLoop.start(threads, readiness));
         while (!stopped) {
             poll();
             sleeper.sleep(interval());
@@ -89,7 +89,7 @@ final class PollLoop {
 
     private void actOnHealth() {
         Health health = health();
-        dispatch(health.withTokenMissingSince(tokens.poll(health)));
+        dispatch(health.withTokenMissingSince(tokens.poll(health, tracker.isLogBehind())));
         if (agent.profile().has(Duty.SNAPSHOT)) {
             snapshotService.poll(health.leader().state());
             if (health.leader().state() == Health.Leader.SELF) {
@@ -111,7 +111,11 @@ final class PollLoop {
             return;
         }
         AgentStatus status = readiness.isReady() ? probe.statusOfReadyAgent() : probe.statusOfUnreadyAgent();
-        readiness.poll(status);
+        track(status);
+        readiness.poll(status, tracker.isLogBehind());
+    }
+
+    private void track(AgentStatus status) {
         if (leave.isLeaving()) {
             tracker.markUnwatched();
             return;
@@ -119,7 +123,7 @@ final class PollLoop {
         if (agent.profile().isServer()) {
             deadVoters.poll(status);
         }
-        access.poll(status);
+        access.poll(status, readiness.isReady());
         if (access.isOwnAgent()) {
             tracker.update(status);
         } else {

@@ -5,6 +5,7 @@ import consul.launcher.config.Log;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Readiness;
+import consul.launcher.health.AgentCondition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,6 +20,7 @@ final class ReadinessCheck {
 
     private final WatchedAgent agent;
     private final ReadyFile file;
+    private final FoundingWait founding;
     private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
@@ -26,18 +28,22 @@ final class ReadinessCheck {
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
     private String lastLeader = "";
     private volatile boolean ready;
+    private volatile Optional<AgentCondition> obstacle = Optional.empty();
     private boolean leaderWasSlow;
     private boolean stopped;
 
     ReadinessCheck(WatchedAgent agent, ReadyFile file, Log log) {
         this.agent = agent;
         this.file = file;
+        this.founding = new FoundingWait(agent, log);
         this.restore = new RestoreWait(agent, log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }
 
-    void poll(AgentStatus status) {
+    /// @param isLogBehind whether this server's raft log is far behind the leader's
+    void poll(AgentStatus status, boolean isLogBehind) {
+        obstacle = status.hasLeader() ? findObstacle(isLogBehind) : Optional.empty();
         String leader = status.knownLeader().orElse("");
         if (ready || !leader.equals(lastLeader)) {
             backoff.reset();
@@ -62,6 +68,11 @@ final class ReadinessCheck {
         return ready;
     }
 
+    /// Why a server that has a leader isn't ready, where no single look at the agent would show that.
+    Optional<AgentCondition> obstacle() {
+        return obstacle;
+    }
+
     boolean wasLeaderSlow() {
         return leaderWasSlow;
     }
@@ -70,6 +81,14 @@ final class ReadinessCheck {
     synchronized void stop() {
         stopped = true;
         writeFile();
+    }
+
+    private Optional<AgentCondition> findObstacle(boolean isLogBehind) {
+        founding.poll();
+        if (isLogBehind) {
+            return Optional.of(AgentCondition.LOG_BEHIND);
+        }
+        return founding.isOver() ? Optional.empty() : Optional.of(AgentCondition.FOUNDING);
     }
 
     private boolean check(AgentStatus status) {
@@ -81,6 +100,10 @@ final class ReadinessCheck {
         }
         restore.poll();
         if (!restore.isOver()) {
+            return false;
+        }
+        if (obstacle.isPresent()) {
+            changes.info("not ready: " + obstacle.get().text());
             return false;
         }
         return reaches(status.knownLeader().orElseThrow());

@@ -7,7 +7,6 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.health.AgentProfile;
-import consul.launcher.protocol.Duty;
 import java.util.List;
 
 /// Asks the agent for its leader, and warns once if its API stays out of reach.
@@ -45,12 +44,12 @@ final class StatusProbe {
 
     AgentStatus statusOfReadyAgent() {
         backoff.reset();
-        return counted(profile.has(Duty.QUORUM) ? agent.statusWithContact() : agent.status());
+        return counted(agent.status());
     }
 
     AgentStatus statusOfUnreadyAgent() {
         boolean isClient = profile.role() == AgentRole.CLIENT;
-        return counted(AgentStatus.of(isClient ? leaderOfUnreadyClient() : agent.leader()));
+        return counted(new AgentStatus(isClient ? leaderOfUnreadyClient() : agent.leader()));
     }
 
     /// Consul logs an error whenever a client without a server is asked for its leader. So the client is asked only

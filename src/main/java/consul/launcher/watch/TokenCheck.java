@@ -39,8 +39,10 @@ final class TokenCheck {
     }
 
     /// Returns since when a token is missing.
-    Optional<Instant> poll(Health health) {
-        if (isOn && isDue(health)) {
+    ///
+    /// @param isLogBehind such a server may lack tokens that the cluster has
+    Optional<Instant> poll(Health health, boolean isLogBehind) {
+        if (isOn && !isLogBehind && isDue(health)) {
             check(health.now());
         }
         return missingSince;

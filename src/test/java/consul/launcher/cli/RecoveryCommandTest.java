@@ -93,7 +93,7 @@ final class RecoveryCommandTest {
     void explainsItself(String words) {
         assertEquals(LaunchException.USAGE, run("", words));
 
-        err.assertHas("usage: consul-launcher recovery status, plan, or apply [--yes] [HASH]");
+        err.assertHas("usage: consul-launcher recovery status, plan, or apply [--yes] [--accept-loss TIME] [HASH]");
     }
 
     @Test

@@ -318,32 +318,15 @@ final class ConsulClientTest {
         assertTrue(ask(ConsulClient::leader).describe().contains("not what Consul answers"));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "true, 1500, PT1.5S",
-        "true, 0, PT0S",
-        "false, 1500,",
-        "true, ,",
-        "true, x,",
-        // That server never heard from a leader.
-        "true, 9223372036854,"
-    })
-    void looksAtAnAgentWithoutAToken(boolean knowsLeader, @Nullable String millis, @Nullable Duration contact)
-            throws InterruptedException {
+    @Test
+    void looksAtAnAgentWithoutAToken() throws InterruptedException {
         server.answers(200, "\"10.0.0.1:8300\"");
-        MockResponse.Builder stale =
-                new MockResponse.Builder().addHeader("X-Consul-KnownLeader", Boolean.toString(knowsLeader));
-        server.answers(millis == null ? stale : stale.addHeader("X-Consul-LastContact", millis));
 
-        AgentStatus status = ask(ConsulClient::statusWithContact);
+        assertTrue(ask(ConsulClient::status).hasLeader());
 
-        assertTrue(status.hasLeader());
-        assertEquals(Optional.ofNullable(contact), status.contact());
         RecordedRequest leader = server.request();
-        RecordedRequest health = server.request();
         assertEquals("/proxy/v1/status/leader", leader.getTarget());
-        assertEquals("/proxy/v1/health/service/consul-launcher-none?stale", health.getTarget());
-        assertNull(health.getHeaders().get("X-Consul-Token"));
+        assertNull(leader.getHeaders().get("X-Consul-Token"));
     }
 
     /// A gossip pool whose last members are servers, with the tags that Consul sets.

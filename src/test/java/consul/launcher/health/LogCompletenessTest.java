@@ -1,11 +1,15 @@
 package consul.launcher.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.CompleteMark;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,31 +18,42 @@ class LogCompletenessTest {
 
     private static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
 
-    /// Polls of the agent: the second, the leader, and `=` if the own log was seen to reach the end of the
-    /// leader's.
+    /// Each poll has the second, the leader, the end of its log or `?`, and the end of the own log. The result is the
+    /// second up to which the own log is complete.
     @ParameterizedTest
     @CsvSource({
-        "0a 2a 4a,          false", // contact alone shows nothing
-        "0a 2a=,            true",
-        "0a= 2a,            false", // the first contact proves nothing
-        "0a 2a= 4a,         true",
-        "0a 2a= 7a,         true", // no gap yet
-        "0a 2a= 8a,         false",
-        "0a 2a= 8a 10a 12a=, true",
-        "0a 2a= 60a=,       false", // a leader whose machine was asleep takes itself for the leader for a moment
-        "0a 2a= 6b=,        false",
-        "0a 2a= 6b= 8b=,    true",
-        "0a 2a 2a= 1a=,     false", // contacts that it knew
+        "0a?/5 2a?/5,                  -1, false", // contact alone shows nothing
+        "0a5/5,                        -1, false", // the first contact proves nothing
+        "0a5/5 2a5/5,                   2, false",
+        "0a5/5 2a5/5 4a?/5,             2, false",
+        "0a5/5 2a5/5 7a6/6,             7, false", // no gap yet
+        "0a5/5 2a5/5 60a5/5,            2, false", // a leader that was asleep takes itself for the leader for a moment
+        "0a5/5 2a5/5 6b5/5,             2, false",
+        "0a5/5 2a5/5 6b5/5 8b5/5,       8, false",
+        "0a5/5 2a7/6 4a9/8 6a11/10,     4, false", // always an entry behind, as under steady writes
+        "0a5/5 4a5/5 8a6/5 12a7/5,      4, false", // its disk is full
+        "0a5/5 4a5/5 8a6/5 12a7/5 16a8/5 20a9/5 24a10/5, 4, true",
+        "0a900/5,                      -1, true", // a new server
+        "0a900/5 1a900/900,             1, false"
     })
-    void isCompleteWhileInSteadyContactOnceItHasWhatTheLeaderHad(String polls, boolean complete) {
-        LogCompleteness log = LogCompleteness.UNKNOWN;
+    void isCompleteUpToTheLastEndOfTheLeadersLogThatItHasReached(String polls, long complete, boolean isBehind) {
+        LogCompleteness log = LogCompleteness.atStart(Optional.empty());
+        Instant at = START;
         for (String poll : polls.split(" ")) {
-            String[] parts = poll.split("(?=[ab])");
-            Instant at = START.plusSeconds(Long.parseLong(parts[0]));
-            String leader = parts[1].substring(0, 1);
-            log = poll.endsWith("=") ? log.afterCatchingUp(at, leader) : log.afterContact(at, leader);
+            Matcher parts = Pattern.compile("(\\d+)([ab])(.+)/(\\d+)").matcher(poll);
+            assertTrue(parts.matches(), poll);
+            at = START.plusSeconds(Long.parseLong(parts.group(1)));
+            var contact = new LogCompleteness.Contact(parts.group(2), at);
+            RaftStats own = logUpTo(2, Long.parseLong(parts.group(4)));
+            log = parts.group(3).equals("?")
+                    ? log.after(contact, own)
+                    : log.after(contact, own, logUpTo(2, Long.parseLong(parts.group(3))), at);
         }
-        assertEquals(complete, log.caughtUp());
+
+        assertEquals(
+                START.plusSeconds(complete),
+                log.complete().map(CompleteMark::at).orElse(START.minusSeconds(1)));
+        assertEquals(isBehind, log.isBehind(at));
     }
 
     @ParameterizedTest
@@ -46,7 +61,9 @@ class LogCompletenessTest {
     void reachesTheLeadersLogByItsLastEntryOfTheSameTerm(String ends, boolean reaches) {
         long[] end = Stream.of(ends.split(" ")).mapToLong(Long::parseLong).toArray();
 
-        assertEquals(reaches, LogCompleteness.reaches(logUpTo(end[0], end[1]), logUpTo(end[2], end[3])));
+        var leaders = new LogCompleteness.LogEnd(logUpTo(end[2], end[3]), START, true);
+
+        assertEquals(reaches, leaders.isReachedBy(logUpTo(end[0], end[1])));
     }
 
     private static RaftStats logUpTo(long term, long index) {

@@ -120,6 +120,6 @@ final class ServerTrackerTest {
 
     private void pollAfter(int seconds, String leader) {
         now = now.plusSeconds(seconds);
-        tracker.update(AgentStatus.of(new ApiAnswer.Ok<>(leader)));
+        tracker.update(new AgentStatus(new ApiAnswer.Ok<>(leader)));
     }
 }

@@ -55,14 +55,15 @@ final class WakeRuleTest {
             REJOIN           | CLIENT | LOST      | 600 | 1 | RUNNING     | -
             REJOIN           | CLIENT | KNOWN     | 600 | 0 | RUNNING     | -
             REJOIN           | SERVER | LOST      | 20  | 3 | RUNNING     | NO_LEADER
-            REJOIN           | SERVER | LOST      | 20  | 1 | TERMINATING | -
+            REJOIN           | SERVER | LOST      | 20  | 1 | TERMINATING | NO_LEADER
             REJOIN           | SERVER | KNOWN     | 19  | 1 | RUNNING     | -
             REJOIN           | SERVER | KNOWN     | 20  | 1 | RUNNING     | ALONE
             REJOIN           | SERVER | KNOWN     | 600 | 2 | RUNNING     | -
             QUORUM           | SERVER | KNOWN     | 0   | 3 | RUNNING     | SERVERS_CHANGED
             QUORUM           | SERVER | LOST      | 0   | 1 | RUNNING     | -
             QUORUM           | SERVER | LOST      | 1   | 1 | RUNNING     | NO_LEADER
-            QUORUM           | SERVER | LOST      | 600 | 1 | TERMINATING | -
+            QUORUM           | SERVER | LOST      | 600 | 1 | TERMINATING | NO_LEADER
+            QUORUM           | SERVER | KNOWN     | 600 | 3 | TERMINATING | -
             QUORUM           | SERVER | NOT_YET   | 14  | 1 | RUNNING     | -
             QUORUM           | SERVER | NOT_YET   | 15  | 1 | RUNNING     | STARTING
             QUORUM           | SERVER | UNWATCHED | 600 | 1 | RUNNING     | -

@@ -60,7 +60,7 @@ public final class DutyDriver {
 
     /// @param leader its address; empty text if the agent knows none
     public void poll(String leader) {
-        tracker.update(AgentStatus.of(new ApiAnswer.Ok<>(leader)));
+        tracker.update(new AgentStatus(new ApiAnswer.Ok<>(leader)));
         Health health = tracker.health(instance);
         for (Call call : agenda.takeDue(new WakeRule(profile, health).needs(), health)) {
             Step step = new Step(call, log);

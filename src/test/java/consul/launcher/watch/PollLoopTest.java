@@ -38,7 +38,7 @@ final class PollLoopTest extends WithWatch {
         pauses.clear();
         awaitPolls(3);
         assertEquals(Set.of(Duration.ofSeconds(seconds)), Set.copyOf(pauses));
-        assertEquals(quorum, asked("/v1/health/service/consul-launcher-none?stale") > 0, "the last contact");
+        assertEquals(quorum, asked("/v1/agent/self") > 3, "its log at each poll");
     }
 
     @ParameterizedTest

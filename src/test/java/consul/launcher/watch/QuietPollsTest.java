@@ -2,7 +2,6 @@ package consul.launcher.watch;
 
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,20 +9,10 @@ import consul.launcher.command.AgentRole;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.testkit.Eventually;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Consul logs each request that fails, so the launcher avoids those.
 final class QuietPollsTest extends WithWatch {
-
-    @Test
-    void asksAServerWithoutALeaderForNoService() {
-        agent.leader = "";
-
-        assertFalse(agent.open().statusWithContact().hasLeader());
-
-        assertEquals(Set.of(LEADER), agent.askedOnce());
-    }
 
     @Test
     void triesALeaderThatIsOutOfReachLessAndLessOften() {

@@ -70,9 +70,6 @@ enum BlockedReason implements Obstacle {
             "nobody holds raft state",
             "a new cluster: wait for BOOTSTRAP_EXPECT servers. A lost one: restart Consul where consul members shows"
                     + " dead servers, let it bootstrap, then consul snapshot restore FILE from your latest backup"),
-    LOSS_TOO_LARGE(
-            "more acknowledged writes may be lost than is allowed",
-            "if that is acceptable, set CONSUL_QUORUM_RECOVERY_MAX_LOSS to more than {}, or to any"),
     STOP_FAILED(
             "Consul was not stopped, nothing was changed",
             "mend the cause, or recover by hand (" + Docs.page("recovery.md") + "); it is tried again. {}"),

@@ -33,7 +33,7 @@ record DataLossEstimate(Instant from, Instant until, String extent, String reaso
 
     /// The bound as a value of the setting, rounded up.
     String limit() {
-        return from.equals(Instant.MIN) ? "any finite time" : seconds(from, until) + "s";
+        return from.equals(Instant.MIN) ? "any" : seconds(from, until) + "s";
     }
 
     private static long seconds(Instant from, Instant until) {

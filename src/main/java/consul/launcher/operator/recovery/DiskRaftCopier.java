@@ -33,6 +33,9 @@ final class DiskRaftCopier implements RaftCopier {
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
     private static final int BLOCK = 64 << 10;
+    /// Consul allocates each segment of its write-ahead log at once.
+    private static final long WAL_SEGMENT = 64 << 20;
+
     /// The copy is synced after so many bytes, so that the time limit includes the disk's work.
     private static final long SYNC_INTERVAL = 32 << 20;
 
@@ -81,16 +84,32 @@ final class DiskRaftCopier implements RaftCopier {
         previousPassBegan = began;
     }
 
-    private void requireSpace(Path raft) throws IOException {
-        long size;
-        try (Stream<Path> all = Files.walk(raft.resolve("."))) {
-            size = all.map(Path::toFile)
+    @Override
+    public void requireRoomForConsul() throws IOException {
+        try (HeldDirectory raft = files.openDirectory("raft")) {
+            // The state is no larger than the snapshots and the log that it is made of.
+            long needed = sizeOf(raft.path()) + (Files.exists(raft.path().resolve("wal")) ? WAL_SEGMENT : 0);
+            long space = raft.path().toFile().getUsableSpace();
+            if (space < needed) {
+                throw new IOException("beside the copy, Consul needs up to " + needed + " bytes in " + raftPath()
+                        + " to take the plan in, free are " + space);
+            }
+        }
+    }
+
+    private static long sizeOf(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory.resolve("."))) {
+            return all.map(Path::toFile)
                     .filter(File::isFile)
                     .mapToLong(File::length)
                     .sum();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    private void requireSpace(Path raft) throws IOException {
+        long size = sizeOf(raft);
         long space = Files.getFileStore(files.data()).getUsableSpace();
         if (space < size + size / 10) {
             throw new IOException("a copy of " + raftPath() + " needs " + size + " bytes, free are " + space);

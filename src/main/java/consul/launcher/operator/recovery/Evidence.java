@@ -54,6 +54,12 @@ final class Evidence {
         return own;
     }
 
+    /// Whether the own agent had no raft state at its last answer.
+    boolean wasBlank() {
+        return own.self() instanceof ApiAnswer.Ok(AgentReport self)
+                && self.raft().isBlank();
+    }
+
     /// Whether the own agent has heard from a leader since its start. Until then it hasn't applied its log.
     boolean hasHadLeader() {
         return own.self() instanceof ApiAnswer.Ok(AgentReport self)

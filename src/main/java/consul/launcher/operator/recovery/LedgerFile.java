@@ -13,6 +13,10 @@ final class LedgerFile {
 
     private static final String SET_ASIDE = RecoveryFiles.LEDGER + ".unreadable";
 
+    /// The ledger's time of completeness once more. Only this copy counts, since the ledger may be that of a release up
+    /// to 0.2.0, whose time may be false.
+    private static final String COMPLETE = RecoveryFiles.LEDGER + ".complete";
+
     private final RecoveryFiles files;
     private final Log log;
 
@@ -34,7 +38,7 @@ final class LedgerFile {
     void load(Instant now) throws IOException {
         try {
             ledger = read(files);
-            set(ledger.asOf(now));
+            set(ledger.withCompleteAt(files.time(COMPLETE)).asOf(now));
         } catch (DamagedFileException e) {
             files.files().rename(RecoveryFiles.LEDGER, SET_ASIDE);
             log.warn("the proofs of death in " + files.path(RecoveryFiles.LEDGER) + " can't be read (" + e.getMessage()
@@ -58,10 +62,20 @@ final class LedgerFile {
                 throw new IOException("the ledger would have more than " + DataFiles.LARGEST + " bytes");
             }
             files.write(RecoveryFiles.LEDGER, text);
+            saveCompleteAt();
             saved = true;
         } catch (IOException e) {
             saved = false;
             log.warn("the proofs of death can't be kept: " + e.getMessage());
+        }
+    }
+
+    private void saveCompleteAt() throws IOException {
+        Optional<Instant> time = ledger.completeAt();
+        if (time.isEmpty()) {
+            files.delete(COMPLETE);
+        } else if (!time.equals(files.time(COMPLETE))) {
+            files.write(COMPLETE, time.get() + "\n");
         }
     }
 

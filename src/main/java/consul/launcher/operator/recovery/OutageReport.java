@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param decidesAt the end of the confirmation time; empty once there is a decision
 /// @param plan its hash, if the decision is a plan
+/// @param excessLoss the plan's possible loss as `--accept-loss` takes it, if that is above the limit
 /// @param text the decision, for people
 public record OutageReport(
         Instant at,
         Optional<Instant> leaderlessSince,
         Optional<Instant> decidesAt,
         Optional<String> plan,
+        Optional<String> excessLoss,
         String text) {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{12}");
@@ -56,6 +58,7 @@ public record OutageReport(
         leaderlessSince.ifPresent(time -> json.put("leaderlessSince", time.toString()));
         decidesAt.ifPresent(time -> json.put("decidesAt", time.toString()));
         plan.ifPresent(hash -> json.put("plan", hash));
+        excessLoss.ifPresent(loss -> json.put("excessLoss", loss));
         json.put("text", text);
         files.write(RecoveryFiles.REPORT, json + "\n");
     }
@@ -66,6 +69,7 @@ public record OutageReport(
                 time(json.path("leaderlessSince").textValue()),
                 time(json.path("decidesAt").textValue()),
                 json.optional("plan").map(JsonNode::asText),
+                json.optional("excessLoss").map(JsonNode::asText),
                 Json.text(json, "text"));
     }
 
@@ -84,6 +88,7 @@ public record OutageReport(
                 time(parts.group("since")),
                 time(parts.group("decides")),
                 plan,
+                Optional.empty(),
                 parts.group("text"));
     }
 

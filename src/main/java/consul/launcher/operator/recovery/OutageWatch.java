@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.Durations;
-import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.Member;
+import consul.launcher.operator.cluster.OwnAgent;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.protocol.Message.Call;
 import consul.launcher.protocol.Need;
@@ -24,8 +24,8 @@ final class OutageWatch {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE_AFTER_STOP = Duration.ofMinutes(32);
 
-    /// In the place of a plan's hash.
-    private static final String NO_ORDER = "";
+    /// Well below the 63 s after which a blank Consul founds a cluster.
+    private static final Duration PAUSE_AFTER_RESTART = Duration.ofSeconds(30);
 
     private final RecoveryContext context;
     private final Evidence evidence;
@@ -36,6 +36,7 @@ final class OutageWatch {
     private final Instant confirmedAt;
 
     private Instant nextLook = Instant.MIN;
+    private Instant nextGossipCheck = Instant.MIN;
     private Instant nextDecision = Instant.MIN;
     private int fruitlessDecisions;
     private int stops;
@@ -45,7 +46,7 @@ final class OutageWatch {
         this.context = context;
         this.evidence = evidence;
         this.reporter = reporter;
-        this.checkpoint = new RaftCheckpoint(context.agents());
+        this.checkpoint = new RaftCheckpoint(context.agents(), context.background());
         this.applier = new PlanApplier(context, evidence, reporter, verifier);
         this.need = need;
         this.confirmedAt =
@@ -78,14 +79,31 @@ final class OutageWatch {
             checkpoint.take();
         }
 
-        Optional<String> order = reporter.takeOrder();
+        if (evidence.wasBlank() && !now.isBefore(nextGossipCheck)) {
+            keepFromFoundingWithoutOthers();
+        }
+        Optional<Order> order = reporter.takeOrder();
         if (order.isPresent()) {
             decide(order.get());
             reporter.refuseOrderUnlessApplied();
         } else if (now.isBefore(confirmedAt)) {
             lookIfDue(now);
         } else if (!now.isBefore(nextDecision)) {
-            decide(NO_ORDER);
+            decide(Order.NONE);
+        }
+    }
+
+    /// A blank Consul counts every server that gossip remembers as a founder, and takes one that it can't reach for
+    /// 63 s for blank. That one may be the survivor, whose log the new cluster would replace. Or it is dead, and
+    /// the new cluster would never have a leader.
+    private void keepFromFoundingWithoutOthers() {
+        OwnAgent own = evidence.askOwnAgent();
+        boolean remembersLostServers = !own.servers().stream().allMatch(Member::isLiveServer);
+        if (evidence.wasBlank() && remembersLostServers) {
+            applier.restartToForgetLostServers();
+            nextGossipCheck = context.now().plus(PAUSE_AFTER_RESTART);
+        } else {
+            nextGossipCheck = context.now().plus(LOOK_INTERVAL);
         }
     }
 
@@ -96,8 +114,7 @@ final class OutageWatch {
         }
     }
 
-    /// @param ordered the hash of the plan that a person wants applied
-    private void decide(String ordered) {
+    private void decide(Order ordered) {
         RecoveryFacts facts;
         Decision<RecoveryPlan> decision;
         try {
@@ -118,9 +135,10 @@ final class OutageWatch {
         }
     }
 
-    private void onPlan(RecoveryPlan plan, String ordered) {
+    private void onPlan(RecoveryPlan plan, Order ordered) {
         if (applier.isAllowed(plan, ordered)) {
             checkpoint.retryIfDenied();
+            checkpoint.await(evidence::pollLeader);
             boolean wasTried = applier.apply(plan, ordered);
             if (wasTried) {
                 backOffAfterStop();
@@ -134,13 +152,8 @@ final class OutageWatch {
     }
 
     private void onBlocked(Decision<RecoveryPlan> blocked, RecoveryFacts facts) {
-        boolean isAuto = context.settings().mode() == RecoveryMode.AUTO;
-        boolean remembersDeadServers = !facts.members().stream().allMatch(Member::isLiveServer);
         if (blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE)) {
             decideAgainBy(nextProofAt(facts));
-        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && isAuto && remembersDeadServers) {
-            applier.restartToForgetDeadServers();
-            backOffAfterStop();
         } else {
             backOff();
         }

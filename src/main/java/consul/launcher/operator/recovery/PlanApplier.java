@@ -23,16 +23,15 @@ record PlanApplier(RecoveryContext context, Evidence evidence, RecoveryReporter 
         return decision;
     }
 
-    /// @param ordered the hash of the plan that a person wants applied; empty text if none
-    boolean isAllowed(RecoveryPlan plan, String ordered) {
+    boolean isAllowed(RecoveryPlan plan, Order ordered) {
         boolean isAutomatic = context.settings().mode() == RecoveryMode.AUTO && plan.isAutomatic();
-        return isAutomatic || plan.hash().equals(ordered);
+        return isAutomatic || ordered.allows(plan);
     }
 
     /// Copies the raft directory, stops Consul, decides again, writes the plan, and starts Consul with it.
     ///
     /// @return false if a leader appeared before anything was tried
-    boolean apply(RecoveryPlan plan, String ordered) {
+    boolean apply(RecoveryPlan plan, Order ordered) {
         RaftBackup backup = new RaftBackup(
                 context.files(),
                 context.copier(),
@@ -42,6 +41,7 @@ record PlanApplier(RecoveryContext context, Evidence evidence, RecoveryReporter 
         try {
             // Copying can take minutes, and a gap in the watch would begin the confirmation time anew.
             backup.prepare(evidence::pollLeader);
+            context.copier().requireRoomForConsul();
             if (evidence.pollLeader()) {
                 return false;
             }
@@ -65,17 +65,16 @@ record PlanApplier(RecoveryContext context, Evidence evidence, RecoveryReporter 
         return true;
     }
 
-    /// For a server without data, after all servers with data were lost. Consul counts the dead servers that gossip
-    /// remembers as founders of the new cluster, which then never has a leader.
-    void restartToForgetDeadServers() {
+    /// For a server without raft state.
+    void restartToForgetLostServers() {
         context.log()
                 .warn(
-                        "restarting Consul, which would found a new cluster together with the dead servers that it remembers");
+                        "restarting Consul, which has no data, and would found a new cluster together with the lost servers that it remembers");
         reporter.attempt("Consul can't be stopped", context.consul()::stop);
         startIfStopped();
     }
 
-    private boolean stillHolds(RecoveryPlan plan, String ordered, Instant stoppedAt) throws IOException {
+    private boolean stillHolds(RecoveryPlan plan, Order ordered, Instant stoppedAt) throws IOException {
         Decision<RecoveryPlan> again = decide(evidence.gatherWithConsulStopped());
         if (!context.now().isBefore(stoppedAt.plus(LONGEST_SECOND_CHECK))) {
             throw new IOException(

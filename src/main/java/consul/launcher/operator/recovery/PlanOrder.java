@@ -31,11 +31,12 @@ public record PlanOrder(RecoveryFiles files, InstantSource clock, Sleeper sleepe
     ///
     /// @param onProgress gets each new stage
     /// @return `VERIFIED`, `FAILED`, or `STARTED` if Consul has taken the plan in and there is no leader yet
-    public OrderProgress give(String hash, Consumer<Stage> onProgress) throws IOException, InterruptedException {
+    public OrderProgress give(Order order, Consumer<Stage> onProgress) throws IOException, InterruptedException {
+        String hash = order.hash();
         new OrderProgress(hash, Stage.ORDERED, "").write(files);
-        files.write(RecoveryFiles.ORDER, hash + "\n");
+        files.write(RecoveryFiles.ORDER, order.text() + "\n");
         OrderProgress result = awaitResult(hash, onProgress);
-        if (result.stage() == Stage.FAILED && files.read(RecoveryFiles.ORDER).equals(Optional.of(hash))) {
+        if (result.stage() == Stage.FAILED && files.read(RecoveryFiles.ORDER).equals(Optional.of(order.text()))) {
             files.delete(RecoveryFiles.ORDER);
         }
         return result;
@@ -94,18 +95,26 @@ public record PlanOrder(RecoveryFiles files, InstantSource clock, Sleeper sleepe
             return failed(hash, "the launcher has ended; its next start takes back what Consul hasn't taken in");
         }
         if (stage == Stage.STARTED && !seen.isWritten()) {
-            String cause = FatalPlans.recordedIncident(files, hash).orElse("Consul was restarted");
-            return failed(hash, cause + ", and the plan was taken back");
+            return takenBack(hash, unchanged);
         }
         if (stage == Stage.ORDERED && !seen.hasReport()) {
             return failed(hash, "there is a leader again");
         }
-        Duration limit = stage == Stage.ACCEPTED ? Duty.QUORUM.limit() : LONGEST_UNANSWERED;
+        Duration limit = stage == Stage.ORDERED ? LONGEST_UNANSWERED : Duty.QUORUM.limit();
         if (unchanged.compareTo(limit) > 0) {
             return failed(
                     hash, "no result came in " + limit.toMinutes() + " minutes; see consul-launcher recovery status");
         }
         return Optional.empty();
+    }
+
+    /// A Consul that died of the plan may have stored it first. The operator finds that out.
+    private Optional<OrderProgress> takenBack(String hash, Duration unchanged) throws IOException {
+        Optional<String> incident = FatalPlans.recordedIncident(files, hash);
+        if (incident.isPresent() && unchanged.compareTo(LONGEST_UNANSWERED) <= 0) {
+            return Optional.empty();
+        }
+        return failed(hash, incident.orElse("Consul was restarted") + ", and the plan was taken back");
     }
 
     private static Optional<OrderProgress> failed(String hash, String reason) {

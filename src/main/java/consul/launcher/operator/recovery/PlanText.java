@@ -74,8 +74,11 @@ record PlanText(RecoveryPlan plan) {
     }
 
     private String whoApplies() {
-        return "By the launcher itself: %s\nBy hand: %s on %s\n"
-                .formatted(byLauncher(), plan.command(), plan.voter().name());
+        String byHand = plan.command() + " on " + plan.voter().name();
+        if (plan.excessLoss().isPresent()) {
+            byHand += ", which asks you to accept that loss";
+        }
+        return "By the launcher itself: %s\nBy hand: %s\n".formatted(byLauncher(), byHand);
     }
 
     private String byLauncher() {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// Checks that the cluster is as planned after Consul was started with a plan, and records the result.
 final class PlanVerifier {
 
-    /// Consul needs 6.5 s to elect itself by default, and more with a slow disk or a large snapshot.
+    /// Consul needs 6.5 s to elect itself by default, and more with a slow disk.
     private static final Duration LONGEST_ELECTION = Duration.ofMinutes(2);
+
+    private static final Duration LONGEST_LOAD = Duration.ofMinutes(20);
 
     private final RecoveryContext context;
     private final Evidence evidence;
@@ -26,6 +28,7 @@ final class PlanVerifier {
     private final FatalPlans fatalPlans;
 
     private @Nullable RecoveryPlan awaited;
+    private Instant loadedBy = Instant.MIN;
     private Instant deadline = Instant.MIN;
 
     PlanVerifier(RecoveryContext context, Evidence evidence, RecoveryReporter reporter) {
@@ -39,6 +42,7 @@ final class PlanVerifier {
     void await(RecoveryPlan plan) {
         awaited = plan;
         deadline = context.now().plus(LONGEST_ELECTION);
+        loadedBy = context.now().plus(LONGEST_LOAD);
         reporter.progress(plan.hash(), OrderProgress.Stage.STARTED, "");
     }
 
@@ -48,8 +52,12 @@ final class PlanVerifier {
 
     void poll() throws IOException {
         RecoveryPlan plan = Objects.requireNonNull(awaited);
+        if (isLoading()) {
+            deadline = context.now().plus(LONGEST_ELECTION);
+            return;
+        }
         Optional<Decision<RecoveryPlan>> fatality = fatality(plan);
-        if (fatality.isPresent()) {
+        if (fatality.isPresent() && !hasStored(plan)) {
             fail(plan, "failed: Consul died of it", fatality.get());
             return;
         }
@@ -69,6 +77,19 @@ final class PlanVerifier {
             List<String> backup = List.of(plan.backupDirectory());
             fail(plan, "is not verified: " + fault, new Decision.Blocked<>(BlockedReason.VERIFY_FAILED, backup, fault));
         }
+    }
+
+    /// Consul opens its API only when it has loaded its state, which takes the longer the larger that is.
+    private boolean isLoading() {
+        return context.now().isBefore(loadedBy) && context.agents().leader() instanceof ApiAnswer.Unreachable;
+    }
+
+    /// Whether Consul has the plan's configuration. It stores that before it deletes `peers.json`, and can die in
+    /// between.
+    private boolean hasStored(RecoveryPlan plan) {
+        return context.agents().self() instanceof ApiAnswer.Ok(AgentReport self)
+                && plan.dead().stream()
+                        .noneMatch(dead -> self.knows(dead.server().id()));
     }
 
     /// The decision against a plan that Consul has died of; empty for any other plan.

@@ -14,7 +14,17 @@ import java.util.List;
 
 /// Learns, while the cluster has a leader, what a recovery can't find out later: which instance each server runs on,
 /// and which instances were terminated, since EC2 forgets them after an hour.
-record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier verifier, CoverageLog coverage) {
+record Preparation(
+        RecoveryContext context,
+        Evidence evidence,
+        PlanVerifier verifier,
+        CoverageLog coverage,
+        FoundingCheck founding) {
+
+    /// Short, since the server isn't ready meanwhile.
+    private static final Duration FIRST_FOUNDING_PAUSE = Duration.ofSeconds(1);
+
+    private static final Duration LONGEST_FOUNDING_PAUSE = Duration.ofSeconds(20);
 
     private static final Duration FIRST_PROOF_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_PROOF_PAUSE = Duration.ofMinutes(1);
@@ -49,6 +59,9 @@ record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier veri
         CoverageGaps gaps = hasTag ? survey.gaps(evidence.ledger.get()) : CoverageGaps.NONE;
         coverage.update(gaps);
 
+        if (!founding.settle(own, self)) {
+            return new Next.After(Durations.backoff(FIRST_FOUNDING_PAUSE, LONGEST_FOUNDING_PAUSE, earlierRuns));
+        }
         if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
             evidence.gather();
             return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));

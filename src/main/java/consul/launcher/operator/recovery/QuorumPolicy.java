@@ -42,8 +42,7 @@ final class QuorumPolicy {
             QuorumPolicy::identitiesDoubtful,
             QuorumPolicy::oldQuorumPossible,
             QuorumPolicy::serverMissing,
-            QuorumPolicy::noSurvivor,
-            QuorumPolicy::lossTooLarge);
+            QuorumPolicy::noSurvivor);
 
     private final RecoveryFacts facts;
     private final Liveness liveness;
@@ -185,14 +184,6 @@ final class QuorumPolicy {
         return Optional.empty();
     }
 
-    private Optional<Decision<RecoveryPlan>> lossTooLarge() {
-        DataLossEstimate loss = DataLossEstimate.of(facts, holders);
-        if (loss.bound().compareTo(facts.settings().maxLoss()) > 0) {
-            return blocked(BlockedReason.LOSS_TOO_LARGE, List.of(loss.limit()), loss.text());
-        }
-        return Optional.empty();
-    }
-
     /// Why only a person may apply the plan on this server.
     private Set<ByHand> byHand() {
         Set<ByHand> reasons = EnumSet.noneOf(ByHand.class);
@@ -204,6 +195,12 @@ final class QuorumPolicy {
         }
         if (!candidates().contains(facts.self().orElseThrow())) {
             reasons.add(ByHand.NOT_A_VOTER);
+        }
+        if (DataLossEstimate.of(facts, holders)
+                        .bound()
+                        .compareTo(facts.settings().maxLoss())
+                > 0) {
+            reasons.add(ByHand.LOSS_TOO_LARGE);
         }
         return reasons;
     }

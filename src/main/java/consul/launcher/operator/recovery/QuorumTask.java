@@ -35,7 +35,14 @@ public final class QuorumTask implements Task {
     public QuorumTask(
             RecoverySettings settings, Observer observer, RecoveryFiles files, ConsulControl consul, Log log) {
         this(new RecoveryContext(
-                settings, observer, QuorumPolicy::decide, files, new DiskRaftCopier(files.files()), consul, log));
+                settings,
+                observer,
+                QuorumPolicy::decide,
+                files,
+                new DiskRaftCopier(files.files()),
+                consul,
+                Thread::startVirtualThread,
+                log));
     }
 
     QuorumTask(RecoveryContext context) {
@@ -44,7 +51,7 @@ public final class QuorumTask implements Task {
         this.reporter = new RecoveryReporter(context);
         this.coverage = new CoverageLog(context.log());
         this.verifier = new PlanVerifier(context, evidence, reporter);
-        this.preparation = new Preparation(context, evidence, verifier, coverage);
+        this.preparation = new Preparation(context, evidence, verifier, coverage, new FoundingCheck(context));
     }
 
     @Override

@@ -2,6 +2,10 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 
 /// The raft snapshot that the own agent takes during one outage.
 ///
@@ -12,37 +16,66 @@ final class RaftCheckpoint {
 
     private static final int MAX_ATTEMPTS = 3;
 
-    private final Agents agents;
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
-    private ApiAnswer<?> outcome = new ApiAnswer.Unreachable<>("Consul has had no leader since its start", false);
+    private final Agents agents;
+    private final Executor background;
+
+    private CompletableFuture<ApiAnswer<?>> attempt = CompletableFuture.completedFuture(
+            new ApiAnswer.Unreachable<>("Consul has had no leader since its start", false));
     private int attempts;
 
-    RaftCheckpoint(Agents agents) {
+    /// @param background takes the snapshot, which needs a minute for some hundred megabytes
+    RaftCheckpoint(Agents agents, Executor background) {
         this.agents = agents;
+        this.background = background;
     }
 
-    /// Takes the snapshot, unless that is done or has failed too often.
+    /// Begins the snapshot, unless it is under way, is done, or has failed too often.
     void take() {
-        if (outcome instanceof ApiAnswer.Ok || attempts >= MAX_ATTEMPTS) {
-            return;
+        if (attempt.isDone() && !(attempt.join() instanceof ApiAnswer.Ok) && attempts < MAX_ATTEMPTS) {
+            attempts++;
+            begin();
         }
-        attempts++;
-        outcome = agents.takeSnapshot();
     }
 
     /// The token may have got the rule since the warning.
     void retryIfDenied() {
-        if (outcome instanceof ApiAnswer.Denied) {
-            outcome = agents.takeSnapshot();
+        if (attempt.isDone() && attempt.join() instanceof ApiAnswer.Denied) {
+            begin();
         }
     }
 
-    /// The paragraph below a plan if there is no snapshot; empty text if there is one. The plan isn't blocked: few logs
-    /// have such an entry, and the panic changes nothing on disk.
+    private void begin() {
+        var begun = new CompletableFuture<ApiAnswer<?>>();
+        attempt = begun;
+        background.execute(() -> {
+            try {
+                begun.complete(agents.takeSnapshot());
+            } finally {
+                // Changes nothing after an answer.
+                begun.complete(new ApiAnswer.Unreachable<>("the request failed", true));
+            }
+        });
+    }
+
+    /// Waits for a snapshot that is under way.
+    ///
+    /// @param meanwhile is called every second
+    void await(Runnable meanwhile) {
+        while (!attempt.isDone()) {
+            meanwhile.run();
+            LockSupport.parkNanos(WATCH_INTERVAL.toNanos());
+        }
+    }
+
+    /// The paragraph below a plan if there is no snapshot; empty text if there is one, or will be. The plan isn't
+    /// blocked: few logs have such an entry, and the panic changes nothing on disk.
     String warning() {
-        if (outcome instanceof ApiAnswer.Ok) {
+        if (!attempt.isDone() || attempt.join() instanceof ApiAnswer.Ok) {
             return "";
         }
+        ApiAnswer<?> outcome = attempt.join();
         String warning = "Consul took no snapshot for this recovery (" + outcome.describe() + "). If a value near"
                 + " 512 KiB is in its raft log, Consul dies of the plan and is started again with its old state";
         if (outcome instanceof ApiAnswer.Denied) {

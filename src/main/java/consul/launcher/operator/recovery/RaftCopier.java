@@ -12,6 +12,10 @@ interface RaftCopier {
     /// @throws IOException also if there is no space or no time for it
     void update(String copy, BooleanSupplier isLate) throws IOException;
 
+    /// Checks that the disk has room for what Consul writes while it takes a plan in: a snapshot of its whole state,
+    /// and a new log. It would die of a full disk halfway.
+    void requireRoomForConsul() throws IOException;
+
     /// The last update, with Consul stopped. The copy's directories then get the owner and mode of the original's.
     void complete(String copy, BooleanSupplier isLate) throws IOException;
 }

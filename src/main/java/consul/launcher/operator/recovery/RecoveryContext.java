@@ -8,11 +8,13 @@ import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.protocol.ConsulControl;
 import java.time.Instant;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /// What all parts of a quorum recovery work with.
 ///
 /// @param policy [QuorumPolicy#decide]. The simulator wraps it, to show what happens without a guard
+/// @param background for work during which the outage must go on being watched
 record RecoveryContext(
         RecoverySettings settings,
         Observer observer,
@@ -20,6 +22,7 @@ record RecoveryContext(
         RecoveryFiles files,
         RaftCopier copier,
         ConsulControl consul,
+        Executor background,
         Log log) {
 
     Instant now() {

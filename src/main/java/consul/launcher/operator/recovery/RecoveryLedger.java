@@ -157,7 +157,11 @@ record RecoveryLedger(
         if (completeAt.isPresent() && !at.isAfter(completeAt.get())) {
             return this;
         }
-        return new RecoveryLedger(proofs, seen, names, listed, Optional.of(at));
+        return withCompleteAt(Optional.of(at));
+    }
+
+    RecoveryLedger withCompleteAt(Optional<Instant> at) {
+        return new RecoveryLedger(proofs, seen, names, listed, at);
     }
 
     Set<String> namesOf(String raftId) {

@@ -35,7 +35,8 @@ record RecoveryPlan(
     enum ByHand {
         OWNER_UNKNOWN("the data directory does not say which instance wrote it"),
         FOREIGN_DISK("the data directory was written by another instance"),
-        NOT_A_VOTER("this server is no voter of its own configuration, and another one is");
+        NOT_A_VOTER("this server is no voter of its own configuration, and another one is"),
+        LOSS_TOO_LARGE("more acknowledged writes may be lost than is allowed by CONSUL_QUORUM_RECOVERY_MAX_LOSS");
 
         final String text;
 
@@ -106,6 +107,11 @@ record RecoveryPlan(
 
     boolean isAutomatic() {
         return isVoterHere() && byHand.isEmpty();
+    }
+
+    /// The possible loss as a value of `--accept-loss`, if it is above the limit.
+    Optional<String> excessLoss() {
+        return byHand.contains(ByHand.LOSS_TOO_LARGE) ? Optional.of(loss.limit()) : Optional.empty();
     }
 
     String peersFile() {

@@ -59,7 +59,8 @@ final class RecoveryReporter {
     void beginOutage(Instant since, Instant decidesAt) {
         leaderlessSince = Optional.of(since);
         reported = null;
-        write(new OutageReport(context.now(), leaderlessSince, Optional.of(decidesAt), Optional.empty(), ""));
+        write(new OutageReport(
+                context.now(), leaderlessSince, Optional.of(decidesAt), Optional.empty(), Optional.empty(), ""));
     }
 
     void endOutage() throws IOException {
@@ -83,11 +84,13 @@ final class RecoveryReporter {
         reported = decision;
         String text = headline(decision);
         Optional<String> hash = Optional.empty();
+        Optional<String> excessLoss = Optional.empty();
         if (decision instanceof Decision.Do(RecoveryPlan plan)) {
             text = plan.text() + planWarning;
             hash = Optional.of(plan.hash());
+            excessLoss = plan.excessLoss();
         }
-        write(new OutageReport(context.now(), leaderlessSince, Optional.empty(), hash, text.strip()));
+        write(new OutageReport(context.now(), leaderlessSince, Optional.empty(), hash, excessLoss, text.strip()));
         text.lines().filter(line -> !line.isEmpty()).forEach(levelOf(decision));
     }
 
@@ -102,14 +105,14 @@ final class RecoveryReporter {
         files.appendAudit(context.now() + " " + context.instanceId() + " " + text + "\n");
     }
 
-    /// The hash of the plan that a person has ordered since the last call.
-    Optional<String> takeOrder() {
+    /// What a person has ordered since the last call.
+    Optional<Order> takeOrder() {
         try {
-            Optional<String> order = files.read(RecoveryFiles.ORDER);
+            Optional<Order> order = files.read(RecoveryFiles.ORDER).map(Order::parse);
             if (order.isPresent()) {
                 files.delete(RecoveryFiles.ORDER);
-                log.info("plan " + order.get() + " was ordered by consul-launcher recovery apply");
-                progress(order.get(), Stage.ACCEPTED, "");
+                log.info("plan " + order.get().hash() + " was ordered by consul-launcher recovery apply");
+                progress(order.get().hash(), Stage.ACCEPTED, "");
             }
             return order;
         } catch (IOException e) {
@@ -174,7 +177,8 @@ final class RecoveryReporter {
             case Decision.Nothing(String why, String _) -> why;
             case Decision.Wait(Instant _, String why, String _) -> why;
             case Decision.Blocked(Obstacle reason, List<String> subjects, String _) -> reason.what() + subjects;
-            case Decision.Do(RecoveryPlan plan) -> plan.hash();
+            case Decision.Do(RecoveryPlan plan) ->
+                plan.hash() + plan.excessLoss().orElse("");
         };
     }
 

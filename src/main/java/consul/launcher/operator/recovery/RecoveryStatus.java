@@ -57,7 +57,7 @@ public record RecoveryStatus(RecoveryFiles files, InstantSource clock) {
     public String current(Optional<OutageReport> found) throws IOException {
         Instant now = clock.instant();
         if (found.isEmpty()) {
-            if (files.completeAt().orElse(Instant.MIN).isAfter(now.minus(RECENT))) {
+            if (files.lastContact().orElse(Instant.MIN).isAfter(now.minus(RECENT))) {
                 return "no report: there is a leader\n";
             }
             return "no report: there is a leader, or this server's launcher was started only just now, or it doesn't"
@@ -84,7 +84,7 @@ public record RecoveryStatus(RecoveryFiles files, InstantSource clock) {
             found.get().leaderlessSince().ifPresent(since -> times.add("there was no leader since " + since));
             return text(found.get(), times);
         }
-        Optional<Instant> contact = files.completeAt();
+        Optional<Instant> contact = files.lastContact();
         if (contact.isPresent()) {
             return withoutFractions("no report; last recorded contact with a leader: " + contact.get() + "\n");
         }

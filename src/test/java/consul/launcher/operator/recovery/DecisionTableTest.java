@@ -68,9 +68,9 @@ class DecisionTableTest {
             all voters dead, but no list             | drill: ec2 UNREACHABLE                             | EC2
             a leader within the confirmation time    | drill: leader 59                                   | LEADER
             a leader before it                       | drill: leader 60                                   | recover
-            more may be lost than is allowed         | drill: allows 9                                    | LOSS_TOO_LARGE[10s]
+            more may be lost than is allowed         | drill: allows 9                                    | by hand, accepting 10s
             as much as is allowed                    | drill: allows 10                                   | recover
-            there is no bound                        | drill: without list, allows 31536000               | LOSS_TOO_LARGE[any finite time]
+            there is no bound                        | drill: without list, allows 31536000               | by hand, accepting any
             who wrote the disk may live              | drill: writer f                                    | NO_ANSWER[i-0000000f]
             a peers.json of a person                 | drill: peers.json STRAY                            | STRAY_PEERS_JSON
             one of ours                              | drill: peers.json OURS                             | recover
@@ -168,7 +168,9 @@ class DecisionTableTest {
     @MethodSource("rows")
     void decidesAsTheTableSays(Row row) {
         Decision<RecoveryPlan> decision = row.scene().decision();
-        String key = decision instanceof Decision.Do ? "recover" : Scene.key(decision);
+        String key = decision instanceof Decision.Do(RecoveryPlan plan)
+                ? plan.excessLoss().map(loss -> "by hand, accepting " + loss).orElse("recover")
+                : Scene.key(decision);
         assertTrue(key.startsWith(row.decision()), Scene.key(decision) + ": " + RecoveryReporter.headline(decision));
         if (decision instanceof Decision.Blocked<RecoveryPlan> blocked) {
             String next = blocked.nextStep();

@@ -53,10 +53,10 @@ final class EarlierRecoveryStateTest {
     }
 
     @Test
-    void readsUntilWhenTheLogWasComplete() throws IOException {
+    void readsTheLastContactWithALeader() throws IOException {
         assertEquals(
                 Optional.of(Instant.parse("2026-12-25T01:26:49.381157134Z")),
-                open("f3ecaa7/start").completeAt());
+                open("f3ecaa7/start").lastContact());
     }
 
     @ParameterizedTest

@@ -34,6 +34,7 @@ final class EvidenceTest {
             it.files,
             it.disk,
             new ConsulPause(it, it.files, it.log),
+            Runnable::run,
             it.log));
 
     @Test

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -43,6 +44,10 @@ final class InProcessLauncher {
         MemoryFiles disk();
 
         void log(Level level, String line);
+
+        default Executor background() {
+            return Runnable::run;
+        }
 
         default Decision<RecoveryPlan> decide(RecoveryFacts facts) {
             return QuorumPolicy.decide(facts);
@@ -167,6 +172,7 @@ final class InProcessLauncher {
                 started.files(world.disk()),
                 started.connect(RaftCopier.class, world.disk()),
                 started.connect(ConsulControl.class, pause),
+                world.background(),
                 started.log(world::log));
         return new Operator(started, new QuorumTask(context), context.log());
     }

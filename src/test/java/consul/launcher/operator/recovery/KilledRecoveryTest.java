@@ -78,7 +78,7 @@ final class KilledRecoveryTest {
         Stage order() throws Exception {
             Sleeper sleeper = _ -> assertDoesNotThrow(this::passSecond);
             return new PlanOrder(it.files, it, sleeper, () -> true)
-                    .give(it.planned().orElseThrow(), _ -> {})
+                    .give(new Order(it.planned().orElseThrow(), Duration.ZERO), _ -> {})
                     .stage();
         }
 

@@ -93,6 +93,9 @@ class MemoryFiles extends DataFiles implements RaftCopier {
     }
 
     @Override
+    public void requireRoomForConsul() throws IOException {}
+
+    @Override
     public void complete(String copy, BooleanSupplier isLate) throws IOException {
         write(copy, "");
     }

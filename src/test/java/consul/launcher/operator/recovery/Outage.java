@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ class Outage implements InProcessLauncher.World {
     /// How long it takes to copy the raft directory for the first time.
     Duration copying = Duration.ZERO;
 
+    boolean hasRoomForConsul = true;
+    Executor background = Runnable::run;
+
     final MemoryFiles disk = new MemoryFiles(new HashMap<>()) {
         @Override
         public void update(String copy, BooleanSupplier late) throws IOException {
@@ -55,6 +59,13 @@ class Outage implements InProcessLauncher.World {
             // The second time little has changed.
             copying = Duration.ZERO;
             super.update(copy, late);
+        }
+
+        @Override
+        public void requireRoomForConsul() throws IOException {
+            if (!hasRoomForConsul) {
+                throw new IOException("no room for Consul");
+            }
         }
     };
     final RecoveryFiles files = new RecoveryFiles(disk);
@@ -187,7 +198,7 @@ class Outage implements InProcessLauncher.World {
     }
 
     AgentStatus status() {
-        return new AgentStatus(new ApiAnswer.Ok<>(ownLeader()), Optional.empty(), System.nanoTime());
+        return new AgentStatus(new ApiAnswer.Ok<>(ownLeader()));
     }
 
     /// Polls every two seconds while there is a leader, until the log is known to be complete.
@@ -279,10 +290,27 @@ class Outage implements InProcessLauncher.World {
         for (String letter : List.of("b", "c", "d")) {
             String host = Member.host(address(letter));
             if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
-                answers.put(host, answer(letter));
+                answers.put(host, answer(letter).map(Outage::withState));
             }
         }
         return answers;
+    }
+
+    /// Another server that names itself as the leader is one.
+    private static AgentReport withState(AgentReport it) {
+        if (!it.leader().equals(it.address())) {
+            return it;
+        }
+        RaftStats log = it.raft();
+        var leading = new RaftStats(
+                "Leader",
+                log.lastTerm(),
+                log.lastIndex(),
+                log.commitIndex(),
+                log.appliedIndex(),
+                log.lastContact(),
+                log.configuration());
+        return new AgentReport(it.name(), it.raftId(), it.address(), leading, it.leader(), it.node());
     }
 
     // ---- EC2
@@ -355,6 +383,11 @@ class Outage implements InProcessLauncher.World {
     }
 
     // ---- disk, clock and log
+
+    @Override
+    public Executor background() {
+        return background;
+    }
 
     @Override
     public MemoryFiles disk() {

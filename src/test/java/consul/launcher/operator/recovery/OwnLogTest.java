@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
-import consul.launcher.consul.AgentStatus;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;
@@ -77,23 +76,30 @@ final class OwnLogTest {
         assertEquals(Optional.empty(), complete());
     }
 
-    /// A regular poll is no more than the status then, and a small file that isn't the ledger.
     @Test
-    void believesTheStatusOnceItsLogIsComplete() {
+    void believesNoHeartbeatOfAFollowerThatStoresNothing() {
         watchLog();
         watchLog();
-        Instant before = complete().orElseThrow();
+        Optional<Instant> before = complete();
 
-        int asked = it.askedSelf;
         for (int i = 0; i < 10; i++) {
-            it.pass(Duration.ofSeconds(4));
-            tracker.update(new AgentStatus(it.leader(), Optional.of(Duration.ofMillis(500)), System.nanoTime()));
+            it.raft("b", 101 + i);
+            watchLog();
         }
 
-        assertTrue(complete().orElseThrow().isAfter(before.plusSeconds(38)), complete()::toString);
-        assertTrue(complete().orElseThrow().isBefore(it.now), complete()::toString);
-        assertEquals(asked, it.askedSelf);
-        assertEquals("", it.read("launcher/ledger"));
-        assertTrue(Instant.parse(it.read("launcher/complete").strip()).isAfter(before));
+        assertEquals(before, complete());
+        assertTrue(tracker.isLogBehind());
+    }
+
+    @Test
+    void believesNoTimeThatAnEarlierReleaseWrote() throws IOException {
+        it.files.write("launcher/complete", it.now + "\n");
+        it.files.write("launcher/ledger", RecoveryLedger.EMPTY.complete(it.now).text());
+        LedgerFile ledger = new LedgerFile(it.files, it.log);
+
+        ledger.load(it.now);
+
+        assertEquals(Optional.empty(), ledger.get().completeAt());
+        assertEquals(Optional.empty(), completeAt(new HealthTracker(SERVER, it, it.files, it, it.log)));
     }
 }

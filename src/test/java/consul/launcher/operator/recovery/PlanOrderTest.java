@@ -30,7 +30,8 @@ final class PlanOrderTest {
     }
 
     private OrderProgress order(Sleeper meanwhile) throws Exception {
-        return new PlanOrder(it.files, it, meanwhile, launcher::isAlive).give(hash, stages::add);
+        return new PlanOrder(it.files, it, meanwhile, launcher::isAlive)
+                .give(new Order(hash, Duration.ZERO), stages::add);
     }
 
     private OrderProgress order() throws Exception {

@@ -94,7 +94,7 @@ final class QuorumTaskTest {
 
     /// All three were lost, and this one came while others lived that had no quorum any more.
     @ParameterizedTest
-    @EnumSource(RecoveryMode.class)
+    @EnumSource(names = {"ADVISE", "AUTO"})
     void restartsAServerWithoutDataThatRemembersDeadOnes(RecoveryMode mode) {
         it.mode = mode;
         it.onStop = () -> it.members.removeIf(member -> !member.isLiveServer());
@@ -103,7 +103,7 @@ final class QuorumTaskTest {
 
         it.poll(it.launcher(), 600);
 
-        assertEquals(mode == RecoveryMode.AUTO ? List.of("stop", "start") : List.of(), it.did, it.said::toString);
+        assertEquals(List.of("stop", "start"), it.did, it.said::toString);
     }
 
     /// Consul logs each refusal as an error.
@@ -486,12 +486,12 @@ final class QuorumTaskTest {
         assertFalse(it.pollUntil(launcher, () -> !launcher.hasOperator()));
     }
 
-    /// A power failure can empty `launcher/complete`, and the first release didn't write that file.
+    /// A power failure can empty `launcher/caught-up`, and the first release didn't write that file.
     @Test
     void asksTheOthersForTheWholeConfirmationTimeAfterARestartWithData() {
         it.mode = RecoveryMode.ADVISE;
         it.poll(lost(), 60);
-        it.disk.texts.remove("launcher/complete");
+        it.disk.texts.remove("launcher/caught-up");
         it.mode = RecoveryMode.AUTO;
         List<Instant> looks = new ArrayList<>();
         it.onEc2 = () -> looks.add(it.now);

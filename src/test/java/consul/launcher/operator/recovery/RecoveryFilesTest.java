@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Log;
 import consul.launcher.contract.NeedsRoot;
+import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.HeldDirectory;
 import consul.launcher.datadir.RecoveryFiles;
@@ -97,6 +98,9 @@ final class RecoveryFilesTest {
         void apply(String peers) throws IOException {
             DiskRaftCopier disk = new DiskRaftCopier(this);
             RaftCopier stepped = new RaftCopier() {
+                @Override
+                public void requireRoomForConsul() {}
+
                 @Override
                 public void update(String copy, BooleanSupplier isLate) throws IOException {
                     disk.update(copy, isLate);
@@ -544,10 +548,8 @@ final class RecoveryFilesTest {
         "1970-01-01T00:00:05Z, 10"
     })
     void believesTheLedgerWhereUntilWhenTheLogWasCompleteIsNotKnownBetter(String kept, int second) throws IOException {
-        files.write(
-                RecoveryFiles.LEDGER,
-                RecoveryLedger.EMPTY.complete(Instant.ofEpochSecond(10)).text());
-        write("launcher/complete", kept);
+        new LedgerFile(files, log).set(RecoveryLedger.EMPTY.complete(Instant.ofEpochSecond(10)));
+        write(CompleteMark.FILE, kept.strip() + " 7");
 
         Instant now = Instant.ofEpochSecond(30);
         assertEquals(Optional.of(Instant.ofEpochSecond(second)), loadLedger(now).completeAt());

@@ -122,9 +122,7 @@ final class SimulatedLauncher {
             return;
         }
         Run current = run.get();
-        // A status adds real nanoseconds to its contact. That changes the number of writes, and so where a kill falls.
-        Optional<Duration> contact = history.killsOperators ? Optional.empty() : contact(server);
-        current.launcher.poll(new AgentStatus(current.leader(), contact, System.nanoTime()));
+        current.launcher.poll(new AgentStatus(current.leader()));
         if (current.launcher.isInStep()) {
             return;
         }

@@ -1,0 +1,113 @@
+package consul.launcher.launch;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.ConsulApiSettings;
+import consul.launcher.config.Docs;
+import consul.launcher.config.FailSafe;
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.config.Settings;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.ApiLocation;
+import consul.launcher.consul.ConsulAgents;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.ExpectedNode;
+import consul.launcher.datadir.CompleteMark;
+import consul.launcher.datadir.FounderMark;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.datadir.StoredNode;
+import consul.launcher.dispatch.ServerSearch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps an empty cluster from taking the place of one that has data, as far as that is decided before Consul starts.
+///
+/// Blank servers found a cluster while the survivor of an outage is away. Its leader would replace the survivor's log.
+final class EmptyClusterGuard {
+
+    /// Blank servers wait 63 s for one that they can't reach, and new instances take longer than that.
+    private static final Duration SAFE_ABSENCE = Duration.ofSeconds(60);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private final Settings settings;
+    private final RecoveryFiles files;
+
+    EmptyClusterGuard(LaunchPlan plan, LauncherContext context) {
+        this.plan = plan;
+        this.context = context;
+        this.settings = context.settings().with(plan.discovery().implied());
+        this.files = new RecoveryFiles(plan.dataDirectory());
+    }
+
+    /// For a supervised agent.
+    ///
+    /// @throws LaunchException if Consul must not start with its data
+    void run() {
+        boolean isBlank = !new StoredNode(files.data(), Optional.empty()).hasRaftData();
+        try {
+            if (!isWatchedServer()) {
+                endFounding();
+            } else if (isBlank) {
+                files.delete(CompleteMark.FILE);
+                new FounderMark(files).write();
+            } else {
+                CompleteMark.read(files).ifPresent(this::refuseToJoinAnotherCluster);
+            }
+        } catch (IOException e) {
+            context.log().warn("can't check whether an empty cluster replaces one with data: " + e.getMessage());
+        }
+    }
+
+    /// Whether an operator will ask EC2 for this server's recovery.
+    private boolean isWatchedServer() {
+        return plan.role().equals(Optional.of(AgentRole.SERVER))
+                && plan.identity().instanceId().isPresent()
+                && settings.recovery().mode() != RecoveryMode.OFF
+                && settings.recovery().tag().isPresent()
+                && new FailSafe(settings).allowsAws();
+    }
+
+    /// Nobody else would delete the mark that a start with other settings has left.
+    private void endFounding() throws IOException {
+        var mark = new FounderMark(files);
+        if (plan.keepsData() && mark.exists()) {
+            mark.delete();
+        }
+    }
+
+    private void refuseToJoinAnotherCluster(CompleteMark mark) {
+        if (context.clock().instant().isBefore(mark.at().plus(SAFE_ABSENCE))) {
+            return;
+        }
+        for (AgentReport server : taggedServers()) {
+            if (server.raft().isLeader() && mark.isMissingFrom(server.raft().lastIndex())) {
+                throw new LaunchException(
+                        LaunchException.FAILED,
+                        server.name() + " leads a cluster whose log ends at index "
+                                + server.raft().lastIndex()
+                                + ", and this server has data up to index " + mark.index() + ", which that leader"
+                                + " would replace: see \"An empty cluster\" in " + Docs.page("recovery.md")
+                                + "; to give this server's data up, move " + files.data() + " away");
+            }
+        }
+    }
+
+    /// Those that answer.
+    private List<AgentReport> taggedServers() {
+        var search = new ConsulSearch(settings, plan.identity(), context.runner());
+        ServerSearch found = search.askOperator(plan.discovery(), context.log());
+        found.problems().forEach(context.log()::warn);
+        ConsulApiSettings api = settings.consulApi();
+        ApiLocation location = AgentLocator.location(api, List.of(plan.agentArguments()));
+        ConsulClient own =
+                ConsulClient.own(location, api, new ExpectedNode(Optional.empty(), files.data()), TIMEOUT, _ -> {});
+        return new ConsulAgents(own, own::at)
+                .ask(found.addresses(), TIMEOUT).values().stream()
+                        .flatMap(answer -> answer.toOptional().stream())
+                        .toList();
+    }
+}

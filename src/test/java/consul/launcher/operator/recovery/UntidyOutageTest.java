@@ -1,0 +1,123 @@
+package consul.launcher.operator.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.config.RecoveryMode;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.datadir.RecoveryFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Recoveries in which something is slow, full, or may lose much.
+final class UntidyOutageTest {
+
+    private final Outage it = new Outage();
+    private final InProcessLauncher launcher = it.calm(it.launcher());
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "150, false", "600, true"})
+    void appliesAPlanAboveTheLimitOnlyForAnOrderThatAcceptsItsLoss(int acceptedSeconds, boolean applies)
+            throws IOException {
+        it.fail("b");
+        it.fail("c");
+        it.leader("");
+        it.poll(launcher, 150);
+        it.lose();
+        it.poll(launcher, 200);
+        assertEquals(List.of(), it.did);
+
+        var order = new Order(it.planned().orElseThrow(), Duration.ofSeconds(acceptedSeconds));
+        it.files.write(RecoveryFiles.ORDER, order.text());
+
+        assertEquals(applies, it.pollUntil(launcher, it::hasLeader), it.said::toString);
+    }
+
+    @Test
+    void decidesWhileTheSnapshotIsUnderWayAndStopsConsulOnlyAfterIt() throws IOException {
+        it.mode = RecoveryMode.ADVISE;
+        Queue<Runnable> snapshots = new ArrayDeque<>();
+        it.background = snapshots::add;
+        InProcessLauncher advising = it.calm(it.launcher());
+        it.hasSplitEntry = true;
+        it.lose();
+        assertTrue(it.pollUntil(advising, () -> it.planned().isPresent()), it.said::toString);
+        assertEquals(1, snapshots.size());
+
+        it.files.write(RecoveryFiles.ORDER, it.planned().orElseThrow());
+        // The snapshot ends after more questions for the leader than a decision and a copy ask.
+        AtomicInteger asked = new AtomicInteger();
+        it.onAskedForLeader = () -> {
+            if (asked.incrementAndGet() == 4) {
+                snapshots.remove().run();
+            }
+        };
+
+        assertTrue(it.pollUntil(advising, it::hasLeader), it.said::toString);
+        assertEquals(0, it.panics);
+    }
+
+    @Test
+    void waitsForAConsulThatLoadsItsStateForMinutes() {
+        it.starting = Duration.ofMinutes(5);
+        it.lose();
+        assertTrue(it.pollUntil(launcher, () -> it.did.contains("start")));
+        it.reports.remove("a");
+
+        it.poll(launcher, 320);
+
+        it.said.assertHas("recovered by plan");
+    }
+
+    @Test
+    void leavesConsulRunningIfItWouldHaveNoRoomForThePlan() {
+        it.hasRoomForConsul = false;
+        it.lose();
+
+        it.poll(launcher, 100);
+
+        assertEquals(List.of(), it.did);
+        it.said.assertHas("Consul was not stopped, nothing was changed: no room for Consul");
+    }
+
+    @Test
+    void reportsAPlanAsAppliedThatConsulStoredBeforeItDied() {
+        it.starting = Duration.ofHours(1);
+        it.lose();
+        assertTrue(it.pollUntil(launcher, () -> it.did.contains("start")));
+
+        it.raft("a", Scene.raft(3, 102, Scene.server("a", true)));
+        it.leader(Scene.address("a"));
+        assertTrue(launcher.consulDied(1));
+        it.poll(launcher, 5);
+
+        it.said.assertHas("recovered by plan");
+        assertFalse(it.said.has("old state"), it.said::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ADVISE", "AUTO"})
+    void restartsABlankConsulThatRemembersALostServerBeforeItFoundsACluster(RecoveryMode mode) {
+        Outage blank = new Outage();
+        blank.mode = mode;
+        blank.raft("a", AgentReport.BLANK);
+        blank.leader("");
+        InProcessLauncher replacement = blank.launcher();
+        blank.poll(replacement, 600);
+        assertEquals(List.of(), blank.did);
+
+        blank.fail("b");
+        blank.poll(replacement, 10);
+
+        assertEquals(List.of("stop", "start"), blank.did);
+    }
+}
