@@ -9,12 +9,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.config.InstanceId;
 import consul.launcher.json.Json;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes,
-/// and the service that shows how old the newest snapshot is.
+/// Client for the cluster's replicated state, as far as snapshots and recovery need it: keys, a lock, nodes and
+/// config entries.
 ///
 /// @param agent client of the agent that is asked
 public record StateClient(ConsulClient agent) {
@@ -44,6 +46,11 @@ public record StateClient(ConsulClient agent) {
     /// Creates a key; false if it exists already.
     public ApiAnswer<Boolean> create(String key, String value) {
         return putKey(key + "?cas=0", value).map(StateClient::isTrue);
+    }
+
+    /// Writes a key, whether it exists or not.
+    public ApiAnswer<String> write(String key, String value) {
+        return putKey(key, value);
     }
 
     /// Takes a lock, or keeps it; false while another session has it.
@@ -111,6 +118,42 @@ public record StateClient(ConsulClient agent) {
                 .json(
                         request,
                         json -> json.propertyStream().map(Map.Entry::getKey).toList());
+    }
+
+    /// How many config entries of the agent's `config_entries.bootstrap` are as Consul created them.
+    public ApiAnswer<Integer> countBootstrappedEntries() {
+        ApiRequest self = get("/v1/agent/self").needing(AclRule.AGENT_READ);
+        return agent.transport().json(self, StateClient::bootstrapEntries).then(this::countUnchanged);
+    }
+
+    /// Each as `kind/name`, for a path.
+    private static Set<String> bootstrapEntries(JsonNode self) {
+        Set<String> entries = new HashSet<>();
+        for (JsonNode entry : self.at("/DebugConfig/ConfigEntryBootstrap")) {
+            entries.add(encode(entry.path("Kind").asText()) + "/"
+                    + encode(entry.path("Name").asText()));
+        }
+        return entries;
+    }
+
+    private ApiAnswer<Integer> countUnchanged(Set<String> entries) {
+        int count = 0;
+        for (String entry : entries) {
+            ApiAnswer<Boolean> answer = isUnchanged(entry);
+            if (!(answer instanceof ApiAnswer.Ok(Boolean unchanged))) {
+                return answer.map(_ -> 0);
+            }
+            if (unchanged) {
+                count++;
+            }
+        }
+        return new ApiAnswer.Ok<>(count);
+    }
+
+    private ApiAnswer<Boolean> isUnchanged(String entry) {
+        ApiRequest request = get("/v1/config/" + entry + "?consistent").needing("service = \"read\"");
+        Json.Mapper<Boolean> unchanged = json -> Json.number(json, "CreateIndex") == Json.number(json, "ModifyIndex");
+        return orIfNotFound(agent.transport().json(request, unchanged), false);
     }
 
     /// Registers a service without an address at the agent, or renews it, with a TTL check.

@@ -16,11 +16,12 @@ import java.util.Set;
 /// Finds the data that somebody has put into a cluster.
 record OwnData(ConsulClient agent) {
 
-    /// The kinds of entries in the snapshot of any new cluster. Nodes, keys, tokens and policies are checked singly.
+    /// The kinds of entries that Consul writes into a new cluster by itself: `Census` for its usage reports, and
+    /// `FeatureGate` since 2.1. Nodes, keys, tokens, policies and config entries are checked singly.
     private static final Set<String> OF_EVERY_CLUSTER = Set.of("""
         Register Session Tombstone CoordinateBatchUpdate Autopilot Index ConnectCA ConnectCAProviderState
         ConnectCAConfig ChunkingState FederationState SystemMetadata ServiceVirtualIP FreeVirtualIP KindServiceName
-        ACLBootstrap KVS ACLToken ACLPolicy\
+        Census FeatureGate ACLBootstrap KVS ACLToken ACLPolicy ConfigEntry\
         """.split("\\s+"));
 
     private static final String LAUNCHER_KEYS = "consul-launcher/";
@@ -39,17 +40,33 @@ record OwnData(ConsulClient agent) {
         }
 
         Map<String, Long> entries = countEntries(scratch);
-        if (entries.isEmpty()) {
-            found.add("entries that can't be counted");
-        }
-        entries.forEach((kind, count) -> {
-            if (!OF_EVERY_CLUSTER.contains(kind)) {
-                found.add(count + " " + kind);
+        found.addAll(ofOtherKinds(entries));
+        if (entries.containsKey("ConfigEntry")) {
+            int bootstrapped = SnapshotSaver.value(state.countBootstrappedEntries(), "for its config entries");
+            long others = entries.get("ConfigEntry") - bootstrapped;
+            if (others > 0) {
+                found.add(others + " ConfigEntry");
             }
-        });
+        }
         if (entries.containsKey("ACLToken")) {
             found.addAll(SnapshotSaver.value(new AclClient(agent).addedByUsers(), "for its tokens"));
         }
+        return found;
+    }
+
+    /// The entries of kinds that no new cluster has. A kind that the launcher doesn't know may be somebody's data.
+    static List<String> ofOtherKinds(Map<String, Long> entries) {
+        if (entries.isEmpty()) {
+            return List.of("entries that can't be counted");
+        }
+        List<String> found = new ArrayList<>();
+        entries.forEach((kind, count) -> {
+            if (kind.startsWith(StateReader.UNKNOWN)) {
+                found.add(count + " " + kind + " (a kind of entry that this launcher doesn't know, so update it)");
+            } else if (!OF_EVERY_CLUSTER.contains(kind)) {
+                found.add(count + " " + kind);
+            }
+        });
         return found;
     }
 

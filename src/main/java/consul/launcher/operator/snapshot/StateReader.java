@@ -21,7 +21,11 @@ final class StateReader {
             ACLBindingRuleDelete ACLAuthMethod ACLAuthMethodDelete ChunkingState FederationState SystemMetadata
             ServiceVirtualIP FreeVirtualIP KindServiceName Peering PeeringDelete PeeringTerminateByID
             PeeringTrustBundle PeeringTrustBundleDelete PeeringSecret RaftLogVerifierCheckpoint Resource
+            UpdateManualVirtualIP Census FeatureGate
             """.split("\\s+"));
+
+    /// The name of any other kind, before its number.
+    static final String UNKNOWN = "Unknown";
 
     /// The bit of a kind that lets an older Consul ignore the entry.
     private static final int OPTIONAL = 0x80;
@@ -44,7 +48,7 @@ final class StateReader {
         Map<String, Long> entries = new LinkedHashMap<>();
         for (int kind = 0; kind < counts.length; kind++) {
             if (counts[kind] > 0) {
-                entries.put(kind < KINDS.size() ? KINDS.get(kind) : "Unknown(" + kind + ")", counts[kind]);
+                entries.put(kind < KINDS.size() ? KINDS.get(kind) : UNKNOWN + "(" + kind + ")", counts[kind]);
             }
         }
         return entries;
