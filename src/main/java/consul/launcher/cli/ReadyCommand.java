@@ -7,6 +7,7 @@ import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
+import consul.launcher.consul.RestoreNotice;
 import consul.launcher.consul.TlsException;
 import consul.launcher.datadir.NewServerMark;
 import consul.launcher.health.AgentCondition;
@@ -50,7 +51,7 @@ final class ReadyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Optional<String> problem = problem(settings(context.settings()));
+        Optional<String> problem = problem(settings(context.settings()), RestoreNotice.DELAY);
         if (problem.isEmpty()) {
             return 0;
         }
@@ -69,9 +70,11 @@ final class ReadyCommand implements Callable<Integer> {
     }
 
     /// Why the agent isn't ready; empty if it is.
-    Optional<String> problem(ConsulApiSettings settings) {
+    ///
+    /// @param tokenPatience see [RestoreNotice#find]
+    Optional<String> problem(ConsulApiSettings settings, Duration tokenPatience) {
         if (isRestoreUndecided()) {
-            return Optional.of("it isn't settled yet whether this new cluster gets the state of a lost one");
+            return Optional.of(RestoreNotice.TEXT);
         }
         Optional<String> known = problemKnownToLauncher();
         if (known.isPresent()) {
@@ -80,7 +83,7 @@ final class ReadyCommand implements Callable<Integer> {
         Address address = AgentLocator.api(settings, AgentLocator.running(context));
         try {
             ConsulClient agent = new ConsulClient(address, settings, TIMEOUT);
-            return voter ? Readiness.problemAsVoter(agent) : Readiness.problem(agent);
+            return voter ? Readiness.problemAsVoter(agent) : Readiness.problem(agent, tokenPatience);
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -27,6 +27,9 @@ final class WaitCommand implements Callable<Integer> {
     /// The pause between two checks. It is short because a check costs the agent very little.
     private static final Duration PAUSE = Duration.ofMillis(500);
 
+    /// The time for a new cluster's leader to create the default token, without which no restore can be seen.
+    private static final Duration TOKEN_PATIENCE = Duration.ofSeconds(10);
+
     private final LauncherContext context;
 
     @Option(
@@ -75,7 +78,7 @@ final class WaitCommand implements Callable<Integer> {
         ReadyCommand ready = new ReadyCommand(context);
         ConsulApiSettings settings = ReadyCommand.settings(context.settings());
         long deadline = System.nanoTime() + timeout.toNanos();
-        Optional<String> problem = ready.problem(settings);
+        Optional<String> problem = ready.problem(settings, TOKEN_PATIENCE);
         while (problem.isPresent()) {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             if (!left.isPositive()) {
@@ -83,7 +86,7 @@ final class WaitCommand implements Callable<Integer> {
                         LaunchException.FAILED, "not ready after " + timeout.toSeconds() + " s: " + problem.get());
             }
             sleep(left.compareTo(PAUSE) < 0 ? left : PAUSE);
-            problem = ready.problem(settings);
+            problem = ready.problem(settings, TOKEN_PATIENCE);
         }
     }
 

@@ -55,7 +55,9 @@ public record FailSafe(Settings settings) {
     }
 
     public boolean allowsSnapshots() {
-        if (settings.environment().isWrong(Variables.CONSUL_SNAPSHOT_INTERVAL)) {
+        Environment environment = settings.environment();
+        if (environment.isWrong(Variables.CONSUL_SNAPSHOT_URL)
+                || environment.isWrong(Variables.CONSUL_SNAPSHOT_INTERVAL)) {
             return false;
         }
         boolean usesS3 = settings.snapshot().location().orElse(null) instanceof SnapshotSettings.Location.Bucket;

@@ -12,8 +12,13 @@ public final class Readiness {
 
     private Readiness() {}
 
-    /// Whether the agent answers, knows a leader and reaches it.
+    /// Whether the agent answers, knows a leader and reaches it, and no restore is pending.
     public static Optional<String> problem(ConsulClient agent) {
+        return problem(agent, RestoreNotice.DELAY);
+    }
+
+    /// @param tokenPatience see [RestoreNotice#find]
+    public static Optional<String> problem(ConsulClient agent, Duration tokenPatience) {
         ApiAnswer<String> leader = agent.leader();
         if (!(leader instanceof ApiAnswer.Ok(String address))) {
             return Optional.of(leader.describe());
@@ -21,7 +26,12 @@ public final class Readiness {
         if (address.isEmpty()) {
             return Optional.of("the agent at " + agent.address() + " knows no leader");
         }
-        return problemReaching(agent, address);
+        return problemReaching(agent, address).or(() -> problemOfRestore(agent, tokenPatience));
+    }
+
+    private static Optional<String> problemOfRestore(ConsulClient agent, Duration tokenPatience) {
+        RestoreNotice.Sight notice = new RestoreNotice(agent).find(tokenPatience);
+        return notice == RestoreNotice.Sight.POSTED ? Optional.of(RestoreNotice.TEXT) : Optional.empty();
     }
 
     /// Whether the agent's requests get to the leader that it names. A server has that name from raft, but forwards

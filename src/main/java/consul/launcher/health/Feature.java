@@ -5,6 +5,7 @@ import consul.launcher.config.Docs;
 import consul.launcher.config.LeaveMode;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
+import consul.launcher.config.Variables;
 import consul.launcher.consul.AclRule;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,7 +59,8 @@ public enum Feature {
         if (settings.recovery().mode() != RecoveryMode.OFF) {
             features.add(RECOVERY);
         }
-        if (settings.snapshot().location().isPresent()) {
+        if (settings.snapshot().location().isPresent()
+                || settings.environment().isWrong(Variables.CONSUL_SNAPSHOT_URL)) {
             features.add(SNAPSHOTS);
         }
         return features;

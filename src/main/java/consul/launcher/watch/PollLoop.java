@@ -6,7 +6,7 @@ import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.StateClient;
+import consul.launcher.health.Feature;
 import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;
 import consul.launcher.health.Timed;
@@ -56,7 +56,7 @@ final class PollLoop {
         this.deadVoters = new DeadVoterCheck(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessCheck(agent.features(), client, log);
         this.tokens = new TokenCheck(client, log);
-        this.snapshotService = new SnapshotService(new StateClient(client));
+        this.snapshotService = new SnapshotService(client);
         this.tracker = new HealthTracker(
                 agent.profile(), new ConsulAgents(client, client::at), agent.files(), agent.clock(), log);
     }
@@ -89,12 +89,29 @@ final class PollLoop {
 
     private void actOnHealth() {
         Health health = health();
+        if (agent.features().contains(Feature.SNAPSHOTS)) {
+            attempt(() -> showStateOfSnapshots(health.leader()));
+        }
         dispatch(health.withTokenMissingSince(tokens.poll(health, tracker.isLogBehind())));
-        if (agent.profile().has(Duty.SNAPSHOT)) {
-            snapshotService.poll(health.leader().state());
-            if (health.leader().state() == Health.Leader.SELF) {
-                readiness.announceRestore();
-            }
+    }
+
+    private void showStateOfSnapshots(Timed<Health.Leader> leader) {
+        boolean leads = leader.state() == Health.Leader.SELF;
+        if (!leads && leader.state() != Health.Leader.KNOWN) {
+            return;
+        }
+        if (!agent.profile().has(Duty.SNAPSHOT)) {
+            snapshotService.pollWithoutDuty(leader.since());
+            return;
+        }
+        if (!leads) {
+            snapshotService.follow();
+            return;
+        }
+        // Clients take the snapshots' service without a notice for a sign that no restore comes.
+        boolean isAnnounced = readiness.announceRestore();
+        if (isAnnounced) {
+            snapshotService.lead(leader.since());
         }
     }
 

@@ -5,6 +5,8 @@ import consul.launcher.config.Log;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Readiness;
+import consul.launcher.consul.RestoreNotice;
+import consul.launcher.datadir.NewServerMark;
 import consul.launcher.health.AgentCondition;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +31,7 @@ final class ReadinessCheck {
     private String lastLeader = "";
     private volatile boolean ready;
     private volatile Optional<AgentCondition> obstacle = Optional.empty();
+    private RestoreNotice.Sight notice = RestoreNotice.Sight.NONE;
     private boolean leaderWasSlow;
     private boolean stopped;
 
@@ -36,7 +39,8 @@ final class ReadinessCheck {
         this.agent = agent;
         this.file = file;
         this.founding = new FoundingWait(agent, log);
-        this.restore = new RestoreWait(agent, log);
+        NewServerMark mark = new NewServerMark(agent.files().data());
+        this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }
@@ -59,9 +63,9 @@ final class ReadinessCheck {
         writeFile();
     }
 
-    /// For each poll of a leader that takes snapshots.
-    void announceRestore() {
-        restore.announce();
+    /// See [RestoreWait#announce].
+    boolean announceRestore() {
+        return restore.announce();
     }
 
     boolean isReady() {
@@ -93,6 +97,7 @@ final class ReadinessCheck {
 
     private boolean check(AgentStatus status) {
         if (!status.hasLeader()) {
+            restore.pollWithoutLeader();
             return false;
         }
         if (!ready && isAnotherAgent()) {
@@ -106,7 +111,21 @@ final class ReadinessCheck {
             changes.info("not ready: " + obstacle.get().text());
             return false;
         }
-        return reaches(status.knownLeader().orElseThrow());
+        return reaches(status.knownLeader().orElseThrow()) && !isClientBeforeRestore();
+    }
+
+    /// A ready client needn't ask again once it got an answer: it loses its leader before it gets to a new cluster.
+    private boolean isClientBeforeRestore() {
+        boolean hasAnswer = ready && notice != RestoreNotice.Sight.TOKEN_UNKNOWN;
+        if (hasAnswer || agent.profile().role() != AgentRole.CLIENT) {
+            return false;
+        }
+        notice = new RestoreNotice(agent.client()).find(ready ? Duration.ZERO : RestoreNotice.DELAY);
+        boolean isPending = notice == RestoreNotice.Sight.POSTED;
+        if (isPending) {
+            changes.info("not ready: " + RestoreNotice.TEXT);
+        }
+        return isPending;
     }
 
     /// Consul logs each failed read as an error, so a leader that stays out of reach is tried less and less often.

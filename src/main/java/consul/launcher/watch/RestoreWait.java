@@ -2,6 +2,8 @@ package consul.launcher.watch;
 
 import consul.launcher.config.Log;
 import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.RestoreNotice;
 import consul.launcher.consul.StateClient;
 import consul.launcher.datadir.NewServerMark;
 import java.io.IOException;
@@ -12,26 +14,35 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a new server from being ready until it is settled whether its cluster gets the state of a lost one.
+/// Keeps a new server from being ready until it is settled whether its cluster gets the state of a lost one. On the
+/// leader it tells the other agents to wait too.
 final class RestoreWait {
 
     /// How long the leader has to announce a restore. A leader that takes no snapshots never does.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
 
+    private static final Duration RENEWAL_INTERVAL = RestoreNotice.LIFE.dividedBy(4);
+
     private final StateClient state;
+    private final RestoreNotice notice;
     private final NewServerMark mark;
     private final InstantSource clock;
     private final Log log;
 
     private boolean over;
-    private @Nullable Instant firstPoll;
 
-    RestoreWait(WatchedAgent agent, Log log) {
-        this.state = new StateClient(agent.client());
-        this.mark = new NewServerMark(agent.files().data());
-        this.clock = agent.clock();
-        this.log = log;
-        this.over = !agent.awaitsRestore();
+    /// Since when each poll has had a leader, and found no announcement.
+    private @Nullable Instant silentSince;
+
+    private @Nullable Instant postedAt;
+
+    RestoreWait(ConsulClient agent, NewServerMark mark, boolean awaitsRestore, InstantSource clock, Log log) {
+        this.state = new StateClient(agent);
+        this.notice = new RestoreNotice(agent);
+        this.mark = mark;
+        this.clock = clock;
+        this.log = log.withoutRepetitions();
+        this.over = !awaitsRestore;
     }
 
     boolean isOver() {
@@ -43,26 +54,63 @@ final class RestoreWait {
         if (over) {
             return;
         }
-        if (firstPoll == null) {
-            firstPoll = clock.instant();
-            log.info("not ready yet: this cluster is new, and may get the state of a lost one");
-        }
-        boolean nobodyBegan = clock.instant().isAfter(firstPoll.plus(LONGEST_SILENCE)) && !exists(StateClient.BLANK_ID);
-        if (nobodyBegan || exists(StateClient.CLUSTER_ID)) {
+        log.info("not ready yet: this cluster is new, and may get the state of a lost one");
+        if (isSettled() || hasLongBeenSilent()) {
             end();
+        } else if (postedAt != null && clock.instant().isAfter(postedAt.plus(RENEWAL_INTERVAL))) {
+            postNotice();
         }
     }
 
-    /// For each poll of the leader: tells all servers to go on waiting. Its operator does that too, but may be slow to
-    /// start or hang, and a single write to a server that is ready too early rules the restore out.
-    void announce() {
-        if (!over && !exists(StateClient.BLANK_ID)) {
+    /// For each poll without a leader. The next one gets the whole time for its announcement.
+    void pollWithoutLeader() {
+        silentSince = null;
+    }
+
+    /// For each poll of the leader: tells all agents to go on waiting. Its operator tells the servers too, but may be
+    /// slow to start or hang, and a single write to an agent that is ready too early rules the restore out.
+    ///
+    /// @return false while that remains to be done
+    boolean announce() {
+        if (over) {
+            return true;
+        }
+        if (isAbsent(state.key(StateClient.BLANK_ID, true))) {
             var _ = state.create(StateClient.BLANK_ID, UUID.randomUUID().toString());
         }
+        // The own copy of a server that has just joined may lack the id.
+        if (postedAt == null && isAbsent(state.key(StateClient.CLUSTER_ID, false))) {
+            postNotice();
+        }
+        return postedAt != null;
+    }
+
+    private void postNotice() {
+        if (notice.post() instanceof ApiAnswer.Ok) {
+            postedAt = clock.instant();
+        }
+    }
+
+    private boolean isSettled() {
+        return state.key(StateClient.CLUSTER_ID, true) instanceof ApiAnswer.Ok(Optional<String> id) && id.isPresent();
+    }
+
+    /// A failed read is no silence. A denied one is, since that token would never see the end of a restore.
+    private boolean hasLongBeenSilent() {
+        ApiAnswer<Optional<String>> announcement = state.key(StateClient.BLANK_ID, true);
+        if (!isAbsent(announcement) && !(announcement instanceof ApiAnswer.Denied)) {
+            silentSince = null;
+            return false;
+        }
+        if (silentSince == null) {
+            silentSince = clock.instant();
+        }
+        return clock.instant().isAfter(silentSince.plus(LONGEST_SILENCE));
     }
 
     private void end() {
         over = true;
+        var _ = notice.withdraw();
         try {
             mark.delete();
         } catch (IOException e) {
@@ -70,8 +118,7 @@ final class RestoreWait {
         }
     }
 
-    /// A key that can't be read counts as absent.
-    private boolean exists(String key) {
-        return state.key(key, true) instanceof ApiAnswer.Ok(Optional<String> value) && value.isPresent();
+    private static boolean isAbsent(ApiAnswer<Optional<String>> key) {
+        return key instanceof ApiAnswer.Ok(Optional<String> value) && value.isEmpty();
     }
 }

@@ -1,28 +1,69 @@
 package consul.launcher.watch;
 
+import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
-import consul.launcher.consul.StateClient;
-import consul.launcher.health.Health;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.RaftStats;
+import consul.launcher.consul.SnapshotCheck;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
 
-/// Removes the service that shows the newest snapshot's age from a server that doesn't lead. Only the leader's
-/// operator renews it, so it would turn critical here.
+/// Moves the [SnapshotCheck] along with the leadership. The launcher does that, so that the check also turns critical
+/// where no operator runs, or none ends its round.
 final class SnapshotService {
 
-    private final StateClient state;
+    private static final String NO_ROUND =
+            "no round of snapshots has ended on this leader: see its log, and consul-launcher doctor";
+
+    /// Consul logs each refused request as an error.
+    private static final int MAX_SKIPPED_POLLS = 10;
+
+    private final ConsulClient agent;
+    private final SnapshotCheck check;
+    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     /// Consul keeps the service over a restart.
     private boolean mayBeRegistered = true;
 
-    SnapshotService(StateClient state) {
-        this.state = state;
+    /// The beginning of the leadership for which the check was shown.
+    private Instant shownFor = Instant.MIN;
+
+    SnapshotService(ConsulClient agent) {
+        this.agent = agent;
+        this.check = new SnapshotCheck(agent, InstantSource.system());
     }
 
-    void poll(Health.Leader leader) {
-        if (leader == Health.Leader.SELF) {
-            mayBeRegistered = true;
-        } else if (leader == Health.Leader.KNOWN && mayBeRegistered) {
-            ApiAnswer<String> answer = state.deregister(StateClient.SNAPSHOT_SERVICE);
-            mayBeRegistered = !(answer instanceof ApiAnswer.Ok);
+    /// For each poll of the leader, before the operator is called, which knows better.
+    void lead(Instant since) {
+        mayBeRegistered = true;
+        if (since.equals(shownFor) || backoff.skipsPoll()) {
+            return;
+        }
+        if (check.carryOn(NO_ROUND) instanceof ApiAnswer.Ok) {
+            shownFor = since;
+            backoff.reset();
+        } else {
+            backoff.failed();
+        }
+    }
+
+    /// For each poll of a server that knows another leader.
+    void follow() {
+        shownFor = Instant.MIN;
+        if (mayBeRegistered) {
+            mayBeRegistered = !check.handOver().toOptional().orElse(false);
+        }
+    }
+
+    /// For each poll with a leader, where a wrong variable keeps this server from taking snapshots. Without that duty
+    /// its [Health] doesn't tell whether it leads.
+    void pollWithoutDuty(Instant leaderSince) {
+        Optional<RaftStats> raft = agent.self().toOptional().flatMap(AgentSelf::raft);
+        if (raft.filter(RaftStats::isLeader).isPresent()) {
+            lead(leaderSince);
+        } else {
+            follow();
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.Member;
+import consul.launcher.health.Feature;
 import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Need;
 import consul.launcher.testkit.Eventually;
@@ -130,11 +131,29 @@ final class PollLoopTest extends WithWatch {
     }
 
     @Test
-    void removesTheSnapshotServiceFromAFollowerOnceAndThenAsksNothingMore() {
+    void keepsTheSnapshotServiceUntilTheLeaderHasIt() {
+        String removal = "/v1/agent/service/deregister/consul-snapshot";
+        agent.keys.put("/v1/agent/services", "{\"consul-snapshot\": {}}");
+        agent.keys.put("/v1/catalog/service/consul-snapshot", "[{\"Address\": \"10.0.0.1\"}]");
+        features = Set.of(Feature.SNAPSHOTS);
         duties.add(Duty.SNAPSHOT);
         watch(AgentRole.SERVER);
         awaitPolls(2);
-        assertEquals(1, asked("/v1/agent/service/consul-snapshot"));
+        assertEquals(0, asked(removal));
+
+        agent.keys.put("/v1/catalog/service/consul-snapshot", "[{\"Address\": \"10.0.0.2\"}]");
+
+        Eventually.until("the removal", () -> asked(removal) > 0);
+    }
+
+    @Test
+    void removesTheSnapshotServiceFromAFollowerOnceAndThenAsksNothingMore() {
+        agent.keys.put("/v1/agent/services", "{}");
+        features = Set.of(Feature.SNAPSHOTS);
+        duties.add(Duty.SNAPSHOT);
+        watch(AgentRole.SERVER);
+        awaitPolls(2);
+        assertEquals(1, asked("/v1/agent/services"));
 
         agent.asked.clear();
         awaitPolls(2);

@@ -69,6 +69,21 @@ final class ReadinessCheckTest extends WithWatch {
     }
 
     @Test
+    void givesEachLeaderHalfAMinuteToBeginARestore() {
+        awaitsRestore = true;
+        watch(AgentRole.SERVER);
+        awaitPolls(1);
+        agent.leader = "";
+        awaitPolls(2);
+        pass(Duration.ofMinutes(1));
+
+        agent.leader = "10.0.0.3:8300";
+        awaitPolls(2);
+
+        assertTrue(Files.notExists(ready()));
+    }
+
+    @Test
     void isReadyAfterHalfAMinuteIfNobodyBeginsARestore() {
         awaitsRestore = true;
         watch(AgentRole.SERVER);
