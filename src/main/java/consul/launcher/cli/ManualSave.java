@@ -3,9 +3,9 @@ package consul.launcher.cli;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.launch.LauncherContext;
 import consul.launcher.operator.snapshot.SnapshotException;
-import consul.launcher.operator.snapshot.SnapshotRound;
 import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.snapshot.SnapshotStore;
+import consul.launcher.operator.snapshot.StoreOwnership;
 import consul.launcher.operator.snapshot.StoredSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ record ManualSave(LauncherContext context, SnapshotAccess access) {
         // Listed first, so that the leader takes no snapshot for a store that can't be used.
         List<StoredSnapshot> all = new ArrayList<>(store.list());
         ConsulClient agent = access.agent();
-        SnapshotRound.own(agent, store, context.clock());
+        new StoreOwnership(agent, store, context.clock(), context.log()).take();
 
         ProgressLine progress = new ProgressLine(context);
         int retain = context.settings().snapshot().retain();

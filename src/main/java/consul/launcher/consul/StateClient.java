@@ -21,9 +21,6 @@ import java.util.Set;
 /// @param agent client of the agent that is asked
 public record StateClient(ConsulClient agent) {
 
-    /// The service that shows how old the newest snapshot is.
-    public static final String SNAPSHOT_SERVICE = "consul-snapshot";
-
     /// The key of the cluster's id, which it gets with its first snapshot. Where it exists, nothing is restored by
     /// itself.
     public static final String CLUSTER_ID = "consul-launcher/cluster";
@@ -154,36 +151,6 @@ public record StateClient(ConsulClient agent) {
         ApiRequest request = get("/v1/config/" + entry + "?consistent").needing("service = \"read\"");
         Json.Mapper<Boolean> unchanged = json -> Json.number(json, "CreateIndex") == Json.number(json, "ModifyIndex");
         return orIfNotFound(agent.transport().json(request, unchanged), false);
-    }
-
-    /// Registers a service without an address at the agent, or renews it, with a TTL check.
-    ///
-    /// @param life how long the check passes before it turns critical
-    /// @param note shown with the check
-    public ApiAnswer<String> register(String service, Duration life, String note) {
-        String rule = writeRule(service);
-        ObjectNode body = Json.newObject().put("Name", service);
-        body.putObject("Check")
-                .put("CheckID", service)
-                .put("TTL", life.toSeconds() + "s")
-                .put("Status", "passing");
-        ApiRequest register = put("/v1/agent/service/register").needing(rule).withBody(body.toString());
-        ApiRequest pass =
-                put("/v1/agent/check/pass/" + service + "?note=" + encode(note)).needing(rule);
-        return agent.change(register).then(_ -> agent.change(pass));
-    }
-
-    /// Removes a service from the agent. Looks it up first, since Consul logs a warning if there is none to remove.
-    public ApiAnswer<String> deregister(String service) {
-        String rule = writeRule(service);
-        ApiRequest lookUp = get("/v1/agent/service/" + service).needing(rule);
-        ApiRequest remove = put("/v1/agent/service/deregister/" + service).needing(rule);
-        ApiAnswer<String> answer = agent.transport().text(lookUp).then(_ -> agent.change(remove));
-        return orIfNotFound(answer, "");
-    }
-
-    private static String writeRule(String service) {
-        return "service \"" + service + "\" = \"write\"";
     }
 
     private static <T> ApiAnswer<T> orIfNotFound(ApiAnswer<T> answer, T fallback) {

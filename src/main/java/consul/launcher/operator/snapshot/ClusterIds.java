@@ -4,7 +4,7 @@ import consul.launcher.consul.StateClient;
 import java.util.Optional;
 import java.util.UUID;
 
-/// The cluster's ids in Consul's KV. The first value that is written to a key stays.
+/// The cluster's ids in Consul's KV. Of two that are created at once, the first stays.
 record ClusterIds(StateClient state) {
 
     Optional<String> read(String key) throws SnapshotException {
@@ -14,6 +14,10 @@ record ClusterIds(StateClient state) {
     /// Returns false if the key exists already.
     boolean create(String key, String id) throws SnapshotException {
         return SnapshotSaver.value(state.create(key, id), "to keep the cluster's id");
+    }
+
+    void write(String key, String id) throws SnapshotException {
+        var _ = SnapshotSaver.value(state.write(key, id), "to keep the cluster's id");
     }
 
     String readOrCreate(String key) throws SnapshotException {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.snapshot;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,15 +27,23 @@ record ClusterMarker(String id, Instant at, Set<String> servers) {
     }
 
     static Optional<ClusterMarker> ownerOf(SnapshotStore store) throws SnapshotException {
-        return read(store.readText(OWNER)).stream().findFirst();
+        return read(store, OWNER).stream().findFirst();
     }
 
     static List<ClusterMarker> claimsIn(SnapshotStore store) throws SnapshotException {
-        return read(store.readText(CLAIMS));
+        return read(store, CLAIMS);
     }
 
     static String text(List<ClusterMarker> markers) {
         return markers.stream().map(ClusterMarker::line).collect(Collectors.joining());
+    }
+
+    static List<ClusterMarker> read(SnapshotStore store, String name) throws SnapshotException {
+        try {
+            return read(store.readText(name));
+        } catch (DateTimeException e) {
+            throw SnapshotException.ofDamagedText(name);
+        }
     }
 
     static List<ClusterMarker> read(Optional<String> text) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +85,15 @@ record LostClusterRestore(
         }
     }
 
+    /// Adds or renews this cluster's claim, and keeps those of others.
     private void claim(String blankId) throws IOException {
-        new StoreMarkers(store, observer.agents(), clock).writeClaim(blankId);
+        List<StoreOwner.Server> servers = new LivingServers(observer.agents()).find(_ -> true);
+        Set<String> instances =
+                servers.stream().map(StoreOwner.Server::instance).collect(Collectors.toSet());
+        List<ClusterMarker> claims = new ArrayList<>(ClusterMarker.claimsIn(store));
+        claims.removeIf(claim -> claim.id().equals(blankId));
+        claims.add(new ClusterMarker(blankId, clock.instant(), instances));
+        store.writeText(ClusterMarker.CLAIMS, ClusterMarker.text(claims));
     }
 
     private Result decideAndAct(Attempt attempt) throws IOException, InterruptedException {
@@ -196,7 +204,9 @@ record LostClusterRestore(
 
     private String advice(Download download) {
         return "this cluster is new, and " + place() + " has the snapshots of a lost one. The newest is "
-                + describe(download) + ". By hand: consul-launcher snapshot restore " + download.name();
+                + describe(download)
+                + ". A restore erases all that this cluster holds. By hand: consul-launcher snapshot restore "
+                + download.name();
     }
 
     /// The snapshot's name, its age and its most frequent kinds of entries.

@@ -9,12 +9,11 @@ enum RestoreObstacle implements Obstacle {
             "give each datacenter a CONSUL_SNAPSHOT_URL of its own"),
     OWN_DATA(
             "the new cluster has data of its own already: {}",
-            "keep it, and give this cluster a CONSUL_SNAPSHOT_URL of its own; or replace it all by the newest"
-                    + " snapshot: consul-launcher snapshot restore latest"),
+            "to keep it, give this cluster a CONSUL_SNAPSHOT_URL of its own; or " + Advice.RESTORE_LATEST
+                    + ". With CONSUL_SNAPSHOT_OVERWRITE=true the next restore saves such data and goes on"),
     NO_TAG(
             "no tag is configured, so nobody knows which other instances could hold the lost data",
-            "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries, or restore by hand:"
-                    + " consul-launcher snapshot restore latest"),
+            "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries, or " + Advice.RESTORE_LATEST),
     EC2("EC2 doesn't tell which instances could hold the lost data: {}", "fix that error; it is tried again"),
     OWN_INSTANCE_UNSEEN(
             "EC2's answer doesn't show this instance running with the tag, so it isn't about this cluster",
@@ -33,8 +32,7 @@ enum RestoreObstacle implements Obstacle {
     HELD_DATA(
             "a server may have been part of the lost cluster: its raft directory wasn't empty, or it began before"
                     + " the newest snapshot was taken",
-            "look at {}; if its data directory has nothing that you need, restore by hand: consul-launcher snapshot"
-                    + " restore latest"),
+            "look at {}; if its data directory has nothing that you need, " + Advice.RESTORE_LATEST),
     LIVING_CLUSTER(
             "another cluster may still add to these snapshots: the newest is young, and its servers {} aren't all"
                     + " terminated",
@@ -45,8 +43,16 @@ enum RestoreObstacle implements Obstacle {
             "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own"),
     DAMAGED(
             "the newest snapshot can't be verified: {}",
-            "restore an older one by hand: consul-launcher snapshot list, then snapshot restore NAME"),
+            "restore an older one by hand: consul-launcher snapshot list, then snapshot restore NAME, which erases all that this cluster holds"),
     LOCKED("another server's launcher holds the lock for the restore", "nothing: it is tried again");
+
+    /// A class of its own, since the constants above can't refer to a field of their enum.
+    static final class Advice {
+        static final String RESTORE_LATEST = "run consul-launcher snapshot restore latest, which erases all that this"
+                + " cluster holds (consul snapshot save FILE makes a copy first)";
+
+        private Advice() {}
+    }
 
     private final String what;
     private final String nextStep;

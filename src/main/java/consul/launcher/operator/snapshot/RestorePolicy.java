@@ -1,14 +1,12 @@
 package consul.launcher.operator.snapshot;
 
 import consul.launcher.consul.AgentReport;
-import consul.launcher.consul.AgentSelf;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.task.Decision;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -166,15 +164,8 @@ final class RestorePolicy {
 
     /// The lost cluster was alive at its newest snapshot. An older server may have its data, even if it began empty.
     private boolean beganEmptyAfterNewestSnapshot(AgentReport server) {
-        String emptySince = server.node().meta().get(AgentSelf.EMPTY_SINCE);
-        if (emptySince == null) {
-            return false;
-        }
-        try {
-            return Instant.parse(emptySince).isAfter(facts.store().newest().time());
-        } catch (DateTimeException e) {
-            return false;
-        }
+        Instant newest = facts.store().newest().time();
+        return LivingServers.emptySince(server).filter(newest::isBefore).isPresent();
     }
 
     /// A cluster is lost if it has taken no snapshot for two intervals, or if its servers are gone.

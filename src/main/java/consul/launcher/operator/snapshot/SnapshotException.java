@@ -20,6 +20,13 @@ public final class SnapshotException extends IOException {
         this(message, false);
     }
 
+    /// For one of the launcher's texts in a store.
+    static SnapshotException ofDamagedText(String name) {
+        return new SnapshotException(
+                "the file '" + name
+                        + "' in the snapshots' store is damaged: correct it, or delete it, after which the snapshots there may expire");
+    }
+
     static SnapshotException damaged(String message) {
         return new SnapshotException(message, true);
     }

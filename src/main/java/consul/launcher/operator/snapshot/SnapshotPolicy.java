@@ -1,7 +1,5 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.operator.task.Decision;
-import consul.launcher.operator.task.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,61 +8,40 @@ import java.util.Optional;
 /// Decides whether a snapshot is taken. Pure.
 final class SnapshotPolicy {
 
-    /// @param snapshots all in the store, the newest first
-    /// @param clusterId empty if the cluster has none yet
-    /// @param owner the cluster whose snapshots are in the store
-    record Facts(
-            Instant at,
-            String datacenter,
-            List<StoredSnapshot> snapshots,
-            Optional<String> clusterId,
-            Optional<ClusterMarker> owner) {
+    /// How far the clock of the server that took a snapshot may be ahead.
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-        /// The newest snapshot of this datacenter.
-        Optional<SnapshotName> newest() {
-            return snapshots.stream()
-                    .map(StoredSnapshot::name)
-                    .filter(name -> name.datacenter().equals(datacenter))
-                    .findFirst();
-        }
-    }
-
-    record Save() {}
-
-    /// The store belongs to another cluster, whose snapshots would expire.
-    record ForeignStore() implements Obstacle {
-
-        @Override
-        public String what() {
-            return "the store has those of another cluster, with the servers {}";
-        }
-
-        @Override
-        public String nextStep() {
-            return "give each cluster a CONSUL_SNAPSHOT_URL of its own, or go back to the state of that one with"
-                    + " consul-launcher snapshot restore latest";
-        }
+    /// Whose a store is.
+    enum Ownership {
+        OWN,
+        /// The cluster's id was deleted, or replaced by that of an imported snapshot.
+        OWN_UNDER_ANOTHER_ID,
+        /// Another cluster's, whose snapshots would expire.
+        FOREIGN
     }
 
     private SnapshotPolicy() {}
 
-    static Decision<Save> scheduled(Facts facts, Duration interval) {
-        Optional<SnapshotName> newest = facts.newest();
-        if (newest.isPresent()) {
-            Instant due = newest.get().time().plus(interval);
-            if (facts.at().isBefore(due)) {
-                return new Decision.Wait<>(due, "no snapshot is due", "");
-            }
+    /// @param clusterId empty if the cluster has none yet
+    /// @param servers the cluster's living ones
+    static Ownership ownership(
+            Optional<String> clusterId, Optional<StoreOwner> owner, List<StoreOwner.Server> servers) {
+        if (owner.isEmpty() || clusterId.equals(Optional.of(owner.get().marker().id()))) {
+            return Ownership.OWN;
         }
-        return onDemand(facts.clusterId(), facts.owner());
+        return owner.get().livesOnIn(servers) ? Ownership.OWN_UNDER_ANOTHER_ID : Ownership.FOREIGN;
     }
 
-    /// For a snapshot that is wanted now, however young the newest one is.
-    static Decision<Save> onDemand(Optional<String> clusterId, Optional<ClusterMarker> owner) {
-        if (owner.isEmpty() || clusterId.equals(Optional.of(owner.get().id()))) {
-            return new Decision.Do<>(new Save());
-        }
-        return new Decision.Blocked<>(
-                new ForeignStore(), List.copyOf(owner.get().servers()), "");
+    /// The datacenter's newest snapshot, unless the next one is due. One that is dated in the future doesn't count.
+    ///
+    /// @param snapshots all in the store, the newest first
+    static Optional<SnapshotName> current(
+            List<StoredSnapshot> snapshots, String datacenter, Instant now, Duration interval) {
+        return snapshots.stream()
+                .map(StoredSnapshot::name)
+                .filter(name -> name.datacenter().equals(datacenter))
+                .filter(name -> name.time().isBefore(now.plus(CLOCK_SKEW)))
+                .findFirst()
+                .filter(newest -> now.isBefore(newest.time().plus(interval)));
     }
 }

@@ -6,13 +6,11 @@ import consul.launcher.config.Settings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
-import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.StateClient;
+import consul.launcher.consul.RestoreNotice;
+import consul.launcher.consul.SnapshotCheck;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.cluster.Observer;
-import consul.launcher.operator.snapshot.SnapshotPolicy.Save;
-import consul.launcher.operator.task.Decision;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,18 +35,13 @@ public record SnapshotRound(
     /// A round is delayed by up to this part of the interval, so that clusters don't all save at once.
     private static final double MAX_JITTER = 0.1;
 
-    /// Prepares the store for a snapshot on demand: records there that it is this cluster's.
-    ///
-    /// @throws SnapshotException if it is another cluster's
-    public static void own(ConsulClient agent, SnapshotStore store, InstantSource clock) throws SnapshotException {
-        ClusterIds ids = new ClusterIds(new StateClient(agent));
-        Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);
-        Decision<Save> decision = SnapshotPolicy.onDemand(ids.read(StateClient.CLUSTER_ID), owner);
-        if (decision instanceof Decision.Blocked<Save> blocked) {
-            throw refusal(blocked);
+    /// A failure after Consul was asked for a snapshot, which is costly to repeat.
+    static final class FailedSave extends IOException {
+        private static final long serialVersionUID = 1;
+
+        FailedSave(SnapshotException cause) {
+            super(cause.getMessage(), cause);
         }
-        String id = ids.readOrCreate(StateClient.CLUSTER_ID);
-        new StoreMarkers(store, new ConsulAgents(agent, agent::at), clock).writeOwner(id, owner);
     }
 
     SnapshotReport run() throws IOException, InterruptedException {
@@ -62,32 +55,32 @@ public record SnapshotRound(
             log.warn(restore.text());
         }
 
-        SnapshotPolicy.Facts facts = new SnapshotPolicy.Facts(
-                clock.instant(), self.node().datacenter(), store.list(), cluster.id(), ClusterMarker.ownerOf(store));
-        SnapshotName newest = switch (SnapshotPolicy.scheduled(facts, interval())) {
-            case Decision.Do<Save> _ -> save(facts);
-            case Decision.Blocked<Save> blocked -> throw refusal(blocked);
-            case Decision.Wait<Save> _, Decision.Nothing<Save> _ ->
-                facts.newest().orElseThrow();
-        };
-        return publish(newest);
+        String datacenter = self.node().datacenter();
+        List<StoredSnapshot> stored = store.list();
+        ownership().take();
+        Optional<SnapshotName> current = SnapshotPolicy.current(stored, datacenter, clock.instant(), interval());
+        return current.isPresent() ? publish(current.get()) : save(stored, datacenter);
     }
 
     /// Gives a cluster without an id its own, or the id and state of a lost cluster.
     private LostClusterRestore.Result settle(NewCluster cluster, AgentReport self)
             throws IOException, InterruptedException {
+        if (cluster.id().isPresent()) {
+            return LostClusterRestore.Result.done("");
+        }
+        String blankId = cluster.blankId();
         boolean beganEmpty = self.node().meta().containsKey(AgentSelf.EMPTY_SINCE);
-        if (beganEmpty && settings.snapshot().restore() != RecoveryMode.OFF) {
+        boolean mayRestore = beganEmpty && settings.snapshot().restore() != RecoveryMode.OFF;
+        if (mayRestore && !ownership().namesThisCluster()) {
             return new LostClusterRestore(settings, observer, cluster, store, Thread::sleep, clock, log).run();
         }
-        if (cluster.id().isEmpty()) {
-            cluster.settle(cluster.blankId());
-        }
+        cluster.settle(blankId);
         return LostClusterRestore.Result.done("");
     }
 
     /// An automatic restore is tried again soon. Advice is repeated after an interval.
     private SnapshotReport reportPending(String text) {
+        var _ = new SnapshotCheck(agent, clock).show(Instant.EPOCH, text);
         if (settings.snapshot().restore() == RecoveryMode.AUTO) {
             return SnapshotReport.failed(text);
         }
@@ -95,43 +88,53 @@ public record SnapshotRound(
     }
 
     /// Takes a snapshot, and deletes the expired ones.
-    private SnapshotName save(SnapshotPolicy.Facts facts) throws SnapshotException {
-        String id = new ClusterIds(new StateClient(agent)).readOrCreate(StateClient.CLUSTER_ID);
-        new StoreMarkers(store, observer.agents(), clock).writeOwner(id, facts.owner());
+    ///
+    /// @param stored those in the store so far, the newest first
+    private SnapshotReport save(List<StoredSnapshot> stored, String datacenter) throws IOException {
+        // A notice in the snapshot would hold clients up after its restore.
+        var _ = new RestoreNotice(agent).withdraw();
         try (ScratchDirectory scratch = ScratchDirectory.create(settings.environment())) {
             int retain = settings.snapshot().retain();
             SnapshotSaver saver = new SnapshotSaver(agent, store, retain, scratch.path(), clock, (_, _) -> {});
-            StoredSnapshot saved = saver.save();
+            StoredSnapshot saved = saveWith(saver);
             log.info("saved snapshot " + saved.name());
+            SnapshotReport report = publish(saved.name());
 
-            List<StoredSnapshot> all = new ArrayList<>(facts.snapshots());
+            List<StoredSnapshot> all = new ArrayList<>(stored);
             all.addFirst(saved);
-            saver.expire(all, facts.datacenter());
-            return saved.name();
+            saver.expire(all, datacenter);
+            return report;
         }
     }
 
-    /// Renews the service, whose check turns critical once the next snapshot is a whole interval late.
+    private static StoredSnapshot saveWith(SnapshotSaver saver) throws FailedSave {
+        try {
+            return saver.save();
+        } catch (SnapshotException e) {
+            throw new FailedSave(e);
+        }
+    }
+
+    /// Renews the check, which turns critical two intervals after the newest snapshot.
     private SnapshotReport publish(SnapshotName newest) {
         long jitterMillis = (long) (Math.random() * MAX_JITTER * interval().toMillis());
         Instant next = newest.time().plus(interval()).plusMillis(jitterMillis);
-        Duration life = Duration.between(clock.instant(), next.plus(interval()));
-        String service = StateClient.SNAPSHOT_SERVICE;
-        ApiAnswer<String> answer = new StateClient(agent).register(service, life, "newest snapshot: " + newest);
+        Instant overdue = newest.time().plus(interval().multipliedBy(2));
+        ApiAnswer<String> answer = new SnapshotCheck(agent, clock).show(overdue, "newest snapshot: " + newest);
         if (answer instanceof ApiAnswer.Ok) {
             return new SnapshotReport(Optional.of(next), "");
         }
         return new SnapshotReport(
                 Optional.of(next),
-                "the age of the newest snapshot can't be shown as service " + service + ": " + answer.describe());
+                "the age of the newest snapshot can't be shown as service " + SnapshotCheck.SERVICE + ": "
+                        + answer.describe());
+    }
+
+    private StoreOwnership ownership() {
+        return new StoreOwnership(agent, store, clock, log);
     }
 
     private Duration interval() {
         return settings.snapshot().interval();
-    }
-
-    private static SnapshotException refusal(Decision.Blocked<Save> blocked) {
-        String why = blocked.reason().what().replace("{}", String.join(", ", blocked.subjects()));
-        return new SnapshotException("no snapshot is taken, since " + why + ": " + blocked.nextStep());
     }
 }

@@ -39,14 +39,17 @@ public record SnapshotSaver(
     }
 
     /// Deletes all but the newest `retain` snapshots of a datacenter, and returns the deleted ones, the oldest first.
+    /// [HeldSnapshots] are neither deleted nor counted.
     ///
     /// @param all those in the store, the newest first
     public List<StoredSnapshot> expire(List<StoredSnapshot> all, String datacenter) throws SnapshotException {
         if (retain == 0) {
             return List.of();
         }
+        HeldSnapshots held = HeldSnapshots.read(store);
         List<StoredSnapshot> expired = all.stream()
                 .filter(each -> each.name().datacenter().equals(datacenter))
+                .filter(each -> !held.holds(each.name(), clock.instant()))
                 .skip(retain)
                 .toList()
                 .reversed();

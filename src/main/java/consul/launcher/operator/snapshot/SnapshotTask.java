@@ -1,9 +1,11 @@
 package consul.launcher.operator.snapshot;
 
+import consul.launcher.config.Durations;
 import consul.launcher.config.Log;
 import consul.launcher.config.ResourceLimits;
 import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.SnapshotCheck;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Step;
@@ -12,10 +14,23 @@ import consul.launcher.protocol.Next;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's duty for snapshots. Each step is one [SnapshotRound], whose outcome is logged and saved.
 public final class SnapshotTask implements Task {
+
+    /// The note of how many rounds have failed to save since the last one without trouble.
+    private static final String FAILED_SAVES = "failedSaves";
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(1);
+
+    /// How often a save that keeps failing is tried in the end.
+    private static final int SAVES_PER_INTERVAL = 4;
+
+    private record Outcome(SnapshotReport report, boolean isFailedSave) {}
 
     private final Settings settings;
     private final ConsulClient agent;
@@ -37,12 +52,18 @@ public final class SnapshotTask implements Task {
 
     @Override
     public Next run(Step step) {
-        SnapshotReport report = runRound();
+        Outcome outcome = runRound();
+        SnapshotReport report = outcome.report();
         save(report);
         if (report.trouble().isEmpty()) {
             step.forgetLogged();
+            step.remember(FAILED_SAVES, 0);
         } else {
             step.warn(report.trouble(), report.trouble());
+        }
+
+        if (outcome.isFailedSave()) {
+            return afterFailedSave(step);
         }
         if (report.next().isEmpty()) {
             return new Next.Retry();
@@ -52,24 +73,40 @@ public final class SnapshotTask implements Task {
 
     /// Runs one round without a launcher, and returns whether its outcome could be saved.
     public boolean runOnce() {
-        return save(runRound());
+        return save(runRound().report());
     }
 
-    private SnapshotReport runRound() {
+    /// Each attempt costs the leader a snapshot, so the pauses grow beyond those of a [Next.Retry].
+    private Next afterFailedSave(Step step) {
+        int failures = step.recall(FAILED_SAVES, Integer.class).orElse(0);
+        step.remember(FAILED_SAVES, failures + 1);
+        Duration share = settings.snapshot().interval().dividedBy(SAVES_PER_INTERVAL);
+        Duration longest = Collections.max(List.of(share, LONGEST_RETRY_PAUSE));
+        return new Next.After(Durations.backoff(FIRST_PAUSE, longest, failures));
+    }
+
+    private Outcome runRound() {
         try {
             ScratchDirectory.deleteAbandoned(settings.environment());
             if (store == null) {
                 store = SnapshotStore.open(settings);
             }
-            return new SnapshotRound(settings, agent, observer, store, files, clock, log).run();
+            SnapshotReport report = new SnapshotRound(settings, agent, observer, store, files, clock, log).run();
+            return new Outcome(report, false);
         } catch (IOException e) {
-            return SnapshotReport.failed(String.valueOf(e.getMessage()));
+            return new Outcome(showFailure(String.valueOf(e.getMessage())), e instanceof SnapshotRound.FailedSave);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return SnapshotReport.failed("the restore was interrupted");
+            return new Outcome(SnapshotReport.failed("the restore was interrupted"), false);
         } catch (RuntimeException | Error e) {
-            return SnapshotReport.failed(ResourceLimits.explain(e, "a bug in taking a snapshot"));
+            return new Outcome(showFailure(ResourceLimits.explain(e, "a bug in taking a snapshot")), false);
         }
+    }
+
+    /// Puts the trouble into the check, which turns critical no later for that.
+    private SnapshotReport showFailure(String trouble) {
+        var _ = new SnapshotCheck(agent, clock).carryOn(trouble);
+        return SnapshotReport.failed(trouble);
     }
 
     private boolean save(SnapshotReport report) {

@@ -6,6 +6,7 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.StateClient;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
+import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -49,7 +50,7 @@ final class NewClusterRacesTest {
         };
         SnapshotStore store = new FileSnapshotStore(directory);
 
-        SnapshotRound.own(agent.open(), store, InstantSource.system());
+        new StoreOwnership(agent.open(), store, InstantSource.system(), new RecordedLog().log()).take();
 
         assertEquals("first", ClusterMarker.ownerOf(store).orElseThrow().id());
     }

@@ -94,7 +94,7 @@ final class SnapshotTaskConsulIT {
 
         assertEquals(new Next.Retry(), task.run(step));
         assertEquals(new Next.Retry(), task.run(step));
-        assertEquals(1, log.count("can't list"), log::toString);
+        assertEquals(1, log.count("mount it into the container"), log::toString);
 
         Files.createDirectory(home.resolve("store"));
         assertInstanceOf(Next.After.class, task.run(step), log::toString);

@@ -1,0 +1,40 @@
+package consul.launcher.operator.snapshot;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/// The snapshots that don't expire yet, since the cluster's state was replaced after them and they may be all that is
+/// left of the former one. The text `held` in the store has the time of each replacement.
+record HeldSnapshots(List<Instant> replacements) {
+
+    /// Long enough for somebody to notice a mistaken import.
+    static final Duration TIME = Duration.ofDays(7);
+
+    private static final String TEXT = "held";
+
+    /// Holds the snapshots that the store has now.
+    static void hold(SnapshotStore store, Instant now) throws SnapshotException {
+        store.writeText(TEXT, store.readText(TEXT).orElse("") + now + "\n");
+    }
+
+    static HeldSnapshots read(SnapshotStore store) throws SnapshotException {
+        try {
+            return new HeldSnapshots(
+                    store.readText(TEXT).orElse("").lines().map(Instant::parse).toList());
+        } catch (DateTimeException e) {
+            throw SnapshotException.ofDamagedText(TEXT);
+        }
+    }
+
+    /// Only the first replacement after a snapshot counts, or regular imports would hold all snapshots forever.
+    boolean holds(SnapshotName snapshot, Instant now) {
+        return replacements.stream()
+                .filter(snapshot.time()::isBefore)
+                .min(Comparator.naturalOrder())
+                .filter(replaced -> now.isBefore(replaced.plus(TIME)))
+                .isPresent();
+    }
+}

@@ -1,0 +1,68 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.config.InstanceId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The cluster whose snapshots are in a store: the text `cluster`. Its first line is the marker. The second has the
+/// same form, with raft ids as servers; earlier releases neither read nor write it.
+///
+/// @param raftIds of the cluster's servers, which tell it from a later cluster on the same instances
+record StoreOwner(ClusterMarker marker, Set<String> raftIds) {
+
+    /// A living server of the own cluster.
+    ///
+    /// @param instance its node name if its instance isn't known
+    /// @param emptySince when its raft directory was empty, if it says so
+    record Server(String raftId, String instance, Optional<Instant> emptySince) {}
+
+    static StoreOwner of(String id, Instant at, List<Server> servers) {
+        Set<String> instances = servers.stream().map(Server::instance).collect(Collectors.toSet());
+        Set<String> raftIds = servers.stream().map(Server::raftId).collect(Collectors.toSet());
+        return new StoreOwner(new ClusterMarker(id, at, instances), raftIds);
+    }
+
+    static Optional<StoreOwner> read(SnapshotStore store) throws SnapshotException {
+        List<ClusterMarker> lines = ClusterMarker.read(store, ClusterMarker.OWNER);
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> raftIds = lines.size() > 1 ? lines.get(1).servers() : Set.of();
+        return Optional.of(new StoreOwner(lines.getFirst(), raftIds));
+    }
+
+    void write(SnapshotStore store) throws SnapshotException {
+        ClusterMarker secondLine = new ClusterMarker(marker.id(), marker.at(), raftIds);
+        store.writeText(ClusterMarker.OWNER, ClusterMarker.text(List.of(marker, secondLine)));
+    }
+
+    boolean hasSameServersAs(StoreOwner other) {
+        return raftIds.equals(other.raftIds) && marker.servers().equals(other.marker.servers());
+    }
+
+    /// Whether most of the owner's servers are among these, with the raft state that they had. That holds for at most
+    /// one cluster.
+    boolean livesOnIn(List<Server> servers) {
+        int named = raftIds.isEmpty() ? marker.servers().size() : raftIds.size();
+        long living = servers.stream()
+                .filter(this::names)
+                .filter(this::hasKeptItsState)
+                .count();
+        return living > named / 2;
+    }
+
+    /// A node name doesn't count, since other clusters may use the same.
+    private boolean names(Server server) {
+        if (raftIds.isEmpty()) {
+            return InstanceId.isOne(server.instance()) && marker.servers().contains(server.instance());
+        }
+        return raftIds.contains(server.raftId());
+    }
+
+    private boolean hasKeptItsState(Server server) {
+        return server.emptySince().filter(marker.at()::isBefore).isEmpty();
+    }
+}

@@ -1,0 +1,106 @@
+package consul.launcher.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.json.Json;
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Unchecked;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A cluster of one server at a time, which keeps its snapshots in a directory.
+abstract class WithSnapshots {
+
+    @TempDir
+    Path directory;
+
+    @AutoClose
+    @SuppressWarnings("NullAway.Init") // each test forms it on addresses of its own
+    LocalCluster cluster;
+
+    /// Of each agent that is started from now on.
+    final Map<String, String> variables = new TreeMap<>();
+
+    private String network = "";
+
+    /// @param prefix an address without its last number; servers have 1 and 2 there
+    /// @param configuration members of Consul's configuration, each with a comma behind it
+    void prepare(String prefix, String configuration) {
+        network = prefix;
+        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1));
+        String quickElection = "\"performance\": {\"raft_multiplier\": 1}, ";
+        variables.putAll(cluster.variables(configuration + quickElection, List.of(network + 1, network + 2)));
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
+    }
+
+    LocalAgent startServer(int number) {
+        return cluster.start(LocalAgent.Spec.server(instance(number), network + number), variables);
+    }
+
+    /// It has no variable for snapshots, and no tag, since it is no server.
+    LocalAgent startClient(int number) {
+        Map<String, String> ofClient = new TreeMap<>(variables);
+        ofClient.keySet().removeIf(name -> name.startsWith("CONSUL_SNAPSHOT_"));
+        ofClient.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + network + number);
+        return cluster.start(LocalAgent.Spec.client(instance(number), network + number), ofClient);
+    }
+
+    private static String instance(int number) {
+        return "i-0a80000000000000" + number;
+    }
+
+    /// Starts the first server, and returns when the store has a snapshot with the key `old`.
+    LocalAgent formWithSnapshot() {
+        LocalAgent server = startServer(1);
+        server.awaitLog("saved snapshot");
+        write(server, "old");
+        cluster.ask(server, "snapshot", "save").exits(0);
+        return server;
+    }
+
+    /// @param how `terminate`, or `stop`, which holds a restore up
+    void lose(LocalAgent server, String how) {
+        server.kill();
+        cluster.ec2().command(how, "id=" + server.spec().id());
+    }
+
+    Path store() {
+        return directory.resolve("store");
+    }
+
+    /// The names of the store's files that begin so and end as a snapshot's.
+    List<String> stored(String beginning) {
+        return Unchecked.list(store()).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.startsWith(beginning) && name.endsWith(".snap"))
+                .toList();
+    }
+
+    static void write(LocalAgent agent, String key) {
+        LocalCluster.until(agent::logTail, () -> agent.put("/v1/kv/" + key, "value") == 200);
+    }
+
+    static boolean has(LocalAgent agent, String key) {
+        return agent.get("/v1/kv/" + key).isPresent();
+    }
+
+    /// Waits until the catalog shows the check of `consul-snapshot` so, at this server and no other.
+    static void awaitCheck(LocalAgent server, String status, String note) {
+        String path = "/v1/health/checks/consul-snapshot";
+        LocalCluster.until(() -> status + " with '" + note + "' in " + server.get(path) + server.logTail(), () -> {
+            JsonNode checks = Json.parse(server.get(path).orElseThrow());
+            JsonNode check = checks.path(0);
+            return checks.size() == 1
+                    && check.path("Node").asText().equals(server.spec().id())
+                    && check.path("Status").asText().equals(status)
+                    && check.path("Notes").asText().contains(note);
+        });
+    }
+}
