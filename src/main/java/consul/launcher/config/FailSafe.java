@@ -30,6 +30,7 @@ public record FailSafe(Settings settings) {
             case "TAG_KEY", "TAG_VALUE" -> "no tag is joined";
             case "CONSUL_SNAPSHOT_RETAIN" -> "no snapshot is deleted";
             case "CONSUL_SNAPSHOT_RESTORE" -> "no snapshot is restored automatically";
+            case "CONSUL_SNAPSHOT_OVERWRITE" -> "no restore replaces what was written";
             case "CONSUL_LAUNCH_HOOK", "CONSUL_TERMINATION_HOOK" -> "that hook isn't completed";
             default -> effect(variable.part());
         };

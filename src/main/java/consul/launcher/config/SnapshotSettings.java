@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 /// @param interval time between two snapshots
 /// @param retain how many are kept; 0 keeps all
 /// @param restore what a cluster without any state does about the newest snapshot
-public record SnapshotSettings(Optional<Location> location, Duration interval, int retain, RecoveryMode restore) {
+/// @param overwrite whether an automatic restore replaces what was written to the new cluster, after saving it
+public record SnapshotSettings(
+        Optional<Location> location, Duration interval, int retain, RecoveryMode restore, boolean overwrite) {
 
     public static final String URL = Variables.CONSUL_SNAPSHOT_URL.name();
 
@@ -49,7 +51,8 @@ public record SnapshotSettings(Optional<Location> location, Duration interval, i
                 readLocation(environment),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_INTERVAL),
                 environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RETAIN, 0),
-                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_RESTORE));
+                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_RESTORE),
+                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_OVERWRITE));
     }
 
     private static Optional<Location> readLocation(Environment environment) {

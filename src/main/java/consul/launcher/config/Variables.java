@@ -397,6 +397,13 @@ public final class Variables {
             .remedy(RECOVERY_MODE_REMEDY)
             .addTo(ALL);
 
+    public static final Variable<Boolean> CONSUL_SNAPSHOT_OVERWRITE = declare(
+                    "CONSUL_SNAPSHOT_OVERWRITE", ValueTypes.BOOLEAN, Part.SNAPSHOT)
+            .byDefault("false")
+            .meaning("`true`: `auto` saves what [applications wrote](snapshots.md#applications-that-write-meanwhile)"
+                    + " to the new cluster, and restores over it")
+            .addTo(ALL);
+
     public static final Variable<URI> AWS_ENDPOINT_URL_S3 = declare(
                     "AWS_ENDPOINT_URL_S3", ValueTypes.URL, Part.SNAPSHOT)
             .meaning("another endpoint of S3")

@@ -3,6 +3,7 @@ package consul.launcher.operator.snapshot;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.StateClient;
+import consul.launcher.datadir.NewServerMark;
 import consul.launcher.datadir.RecoveryFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,12 +71,20 @@ final class ConsulNewCluster implements NewCluster {
     }
 
     @Override
+    public boolean wasNeverReady() throws IOException {
+        return new NewServerMark(files.data()).read().isPresent();
+    }
+
+    @Override
+    public void save(Path archive) throws IOException {
+        var _ = SnapshotSaver.value(agent.saveSnapshot(archive, _ -> {}), "for a snapshot");
+        var _ = SnapshotArchive.read(archive);
+        requireLock();
+    }
+
+    @Override
     public void restore(Path archive) throws IOException {
-        // This process may have hung since its decision, while somebody else restored the cluster.
-        if (!lock.isStillHeld()) {
-            throw new SnapshotException(
-                    "nothing was restored, since the lock for the restore was lost: it is tried again");
-        }
+        requireLock();
         var _ = SnapshotSaver.value(agent.restoreSnapshot(archive, _ -> {}), "to restore the snapshot");
         awaitLeader();
     }
@@ -83,6 +92,14 @@ final class ConsulNewCluster implements NewCluster {
     @Override
     public void audit(String text) throws IOException {
         files.appendAudit(clock.instant() + " " + instanceId + " " + text + "\n");
+    }
+
+    /// This process may have hung since its decision, while somebody else restored the cluster.
+    private void requireLock() throws SnapshotException {
+        if (!lock.isStillHeld()) {
+            throw new SnapshotException(
+                    "nothing was restored, since the lock for the restore was lost: it is tried again");
+        }
     }
 
     private void awaitLeader() {

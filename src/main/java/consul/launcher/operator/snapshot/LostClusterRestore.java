@@ -14,6 +14,7 @@ import consul.launcher.operator.snapshot.RestorePolicy.Restore;
 import consul.launcher.operator.snapshot.RestorePolicy.StartNew;
 import consul.launcher.operator.task.Decision;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /// One attempt to give a new cluster the state of a lost one: gathers the facts, and carries out what the
@@ -114,9 +116,13 @@ record LostClusterRestore(
 
         // Decide again: the download took time, and another cluster may have written its claim.
         sleepUntil(claimsComplete);
-        Decision<Action> confirmation = RestorePolicy.decide(gatherFacts(attempt));
+        RestoreFacts facts = gatherFacts(attempt);
+        Decision<Action> confirmation = RestorePolicy.decide(facts);
         if (!confirmation.equals(decision)) {
             return endWithoutRestore(confirmation, attempt.blankId());
+        }
+        if (facts.mayOverwrite()) {
+            saveNewState(attempt);
         }
         return restore(download.get(), attempt.blankId());
     }
@@ -132,7 +138,8 @@ record LostClusterRestore(
         Optional<String> id = cluster.id();
         // Last, since it is what a restore would overwrite.
         List<String> ownData = cluster.ownData(attempt.scratch());
-        RestoreFacts.Content content = new RestoreFacts.Content(id, attempt.blankId(), locked, ownData);
+        RestoreFacts.Content content =
+                new RestoreFacts.Content(id, attempt.blankId(), locked, ownData, cluster.wasNeverReady());
         return new RestoreFacts(clock.instant(), settings.snapshot(), hasTag(), observed, content, stored);
     }
 
@@ -161,6 +168,19 @@ record LostClusterRestore(
             attempt.damaged().add(snapshot.name());
             return Optional.empty();
         }
+    }
+
+    /// Each attempt of a cluster writes the same file. The id is hashed for its name, since anybody may write that key.
+    private void saveNewState(Attempt attempt) throws IOException {
+        UUID hash = UUID.nameUUIDFromBytes(attempt.blankId().getBytes(StandardCharsets.UTF_8));
+        String name = "replaced-" + hash + ".snap";
+        Path file = attempt.scratch().newFile();
+        cluster.save(file);
+        store.putAside(name, file);
+
+        String text = "saved the new cluster's state, which the restore replaces, as " + name + " in " + place();
+        log.warn(text);
+        cluster.audit(text);
     }
 
     private Result restore(Download download, String blankId) throws IOException {

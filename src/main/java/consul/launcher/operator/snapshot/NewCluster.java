@@ -26,6 +26,12 @@ interface NewCluster {
     /// What a restore would overwrite, for people.
     List<String> ownData(ScratchDirectory scratch) throws IOException;
 
+    /// Whether the own server has been unready since its first start, so that nobody was told to use the cluster.
+    boolean wasNeverReady() throws IOException;
+
+    /// Writes a verified snapshot of the cluster's state into the file. Fails if the lock was lost.
+    void save(Path archive) throws IOException;
+
     /// Replaces the cluster's state. Fails if the lock was lost.
     void restore(Path archive) throws IOException;
 

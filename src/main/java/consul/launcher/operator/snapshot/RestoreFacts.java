@@ -32,7 +32,8 @@ record RestoreFacts(
     /// @param blankId tells this cluster from others until then
     /// @param locked whether this operator holds the lock for the restore
     /// @param ownData what a restore would overwrite, for people
-    record Content(Optional<String> id, String blankId, boolean locked, List<String> ownData) {}
+    /// @param neverReady whether the own server has been unready since its first start
+    record Content(Optional<String> id, String blankId, boolean locked, List<String> ownData, boolean neverReady) {}
 
     /// What the store holds.
     ///
@@ -61,6 +62,11 @@ record RestoreFacts(
 
     boolean isAutomatic() {
         return settings.restore() == RecoveryMode.AUTO;
+    }
+
+    /// The data of a cluster that has been ready is never overwritten, even if its id is deleted.
+    boolean mayOverwrite() {
+        return isAutomatic() && settings.overwrite() && content.neverReady();
     }
 
     AgentReport self() {

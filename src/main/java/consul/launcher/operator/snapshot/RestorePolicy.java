@@ -39,7 +39,7 @@ final class RestorePolicy {
         UNSETTLED,
         /// The snapshots are those of this datacenter.
         DATACENTER,
-        /// The cluster has no data that would be overwritten.
+        /// The cluster has no data that would be overwritten, unless the user allows that.
         NO_DATA,
         /// Every instance that could hold the lost data has answered or is terminated.
         ALL_ANSWER,
@@ -87,8 +87,7 @@ final class RestorePolicy {
         return switch (guard) {
             case UNSETTLED -> checkUnsettled();
             case DATACENTER -> checkDatacenter();
-            case NO_DATA ->
-                blockedIfAny(RestoreObstacle.OWN_DATA, facts.content().ownData());
+            case NO_DATA -> checkNoData();
             case ALL_ANSWER -> checkAllAnswer();
             case ALL_BLANK -> checkAllBlank();
             case LOST -> checkLost();
@@ -111,6 +110,13 @@ final class RestorePolicy {
         }
         datacenters.remove(facts.self().node().datacenter());
         return blockedIfAny(RestoreObstacle.FOREIGN_DATACENTER, datacenters);
+    }
+
+    private Optional<Decision<Action>> checkNoData() {
+        if (facts.mayOverwrite()) {
+            return Optional.empty();
+        }
+        return blockedIfAny(RestoreObstacle.OWN_DATA, facts.content().ownData());
     }
 
     private Optional<Decision<Action>> checkAllAnswer() {

@@ -43,11 +43,21 @@ final class S3SnapshotStore implements SnapshotStore {
 
     @Override
     public StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException {
+        return new StoredSnapshot(name, upload(name.toString(), archive));
+    }
+
+    @Override
+    public void putAside(String name, Path archive) throws SnapshotException {
+        upload(name, archive);
+    }
+
+    /// Returns the archive's size.
+    private long upload(String name, Path archive) throws SnapshotException {
         try {
-            s3.upload(name.toString(), archive, bytes -> progress.at("storing it", bytes));
-            return new StoredSnapshot(name, Files.size(archive));
+            s3.upload(name, archive, bytes -> progress.at("storing it", bytes));
+            return Files.size(archive);
         } catch (AwsException e) {
-            throw writeFailure(name.toString(), e);
+            throw writeFailure(name, e);
         } catch (IOException e) {
             throw new SnapshotException(
                     "can't write " + place + name + ": the file for it can't be used (" + FileErrors.describe(e) + ")");

@@ -31,6 +31,10 @@ public interface SnapshotStore {
     /// Adds a snapshot. It appears as a whole or not at all.
     StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException;
 
+    /// Adds an archive in the place of a former one. Its name is no [SnapshotName], so it is neither listed nor
+    /// deleted.
+    void putAside(String name, Path archive) throws SnapshotException;
+
     /// Copies a snapshot to a file.
     void copy(SnapshotName name, Path to) throws SnapshotException;
 

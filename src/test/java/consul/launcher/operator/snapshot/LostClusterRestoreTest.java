@@ -23,6 +23,7 @@ import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.snapshot.LostClusterRestore.Result;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.SnapshotFile;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ final class LostClusterRestoreTest {
     private final List<Path> archives = new ArrayList<>();
     private Instant now = Instant.parse("2026-12-17T12:00:00Z");
     private FileSnapshotStore store;
+    private boolean overwrite;
 
     /// What happens while a launcher waits for others to write their claims.
     private Callable<?> meanwhile = () -> "";
@@ -206,11 +208,25 @@ final class LostClusterRestoreTest {
         }
 
         @Override
+        public boolean wasNeverReady() {
+            step();
+            return true;
+        }
+
+        @Override
+        public void save(Path archive) throws IOException {
+            step();
+            Files.writeString(archive, String.join(",", data));
+            step();
+        }
+
+        @Override
         public void restore(Path archive) throws IOException {
             step();
             archives.add(archive);
             assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(archive)));
-            assertTrue(data.isEmpty(), "restored over data");
+            assertTrue(data.isEmpty() || overwrite, "restored over data");
+            data.clear();
             data.add("key app/one");
             id = Optional.of("lost");
             blankId = Optional.empty();
@@ -233,6 +249,8 @@ final class LostClusterRestoreTest {
                 "1h",
                 "CONSUL_SNAPSHOT_RESTORE",
                 mode.name().toLowerCase(Locale.ROOT),
+                "CONSUL_SNAPSHOT_OVERWRITE",
+                Boolean.toString(overwrite),
                 "TAG_KEY",
                 "consul",
                 "TAG_VALUE",
@@ -277,6 +295,32 @@ final class LostClusterRestoreTest {
                 assertTrue(steps > 10, steps + " steps");
                 return;
             }
+        }
+    }
+
+    @Test
+    void overwritesOnlyWhatItHasSavedWhereverALauncherIsKilled() throws Exception {
+        overwrite = true;
+        boolean killed = true;
+        for (int steps = 0; killed; steps++) {
+            Cluster cluster = new Cluster("i-00000001");
+            cluster.data.add("key " + steps);
+            cluster.steps = steps;
+            try {
+                run(cluster, RecoveryMode.AUTO);
+                killed = false;
+            } catch (Killed e) {
+                cluster.nextLauncher();
+                run(cluster, RecoveryMode.AUTO);
+            }
+
+            assertEquals(1, cluster.restored);
+            List<Path> saved = Unchecked.list(store.directory()).stream()
+                    .filter(file -> file.getFileName().toString().startsWith("replaced-"))
+                    .toList();
+            assertEquals(1, saved.size());
+            assertEquals("key " + steps, Files.readString(saved.getFirst()));
+            assertEquals(2, store.list().size());
         }
     }
 

@@ -76,6 +76,8 @@ final class LostClusterWorld {
     Duration interval = Duration.ofHours(1);
     Optional<String> clusterId = Optional.empty();
     boolean locked = true;
+    boolean overwrite;
+    boolean neverReady = true;
     Optional<AwsFailure> failure = Optional.empty();
     boolean seesTagged = true;
     boolean hasTag = true;
@@ -188,10 +190,10 @@ final class LostClusterWorld {
         ClusterMarker owner = new ClusterMarker("lost", NOW, Set.of("i-dead0001", "i-dead0002"));
         return new RestoreFacts(
                 at,
-                new SnapshotSettings(Optional.empty(), interval, 30, mode),
+                new SnapshotSettings(Optional.empty(), interval, 30, mode, overwrite),
                 hasTag,
                 clusterFacts(),
-                new RestoreFacts.Content(clusterId, BLANK_ID, locked, ownData),
+                new RestoreFacts.Content(clusterId, BLANK_ID, locked, ownData, neverReady),
                 new RestoreFacts.Store(snapshots, damaged, Optional.of(owner), claims));
     }
 

@@ -44,6 +44,21 @@ final class RestorePolicyTest {
     }
 
     @Test
+    void overwritesDataOnlyAutomaticallyAndInAClusterThatWasNeverReady() {
+        LostClusterWorld world = new LostClusterWorld();
+        world.ownData.add("key a");
+        world.overwrite = true;
+        assertInstanceOf(Decision.Do.class, RestorePolicy.decide(world.observed()));
+
+        world.mode = RecoveryMode.ADVISE;
+        assertTrue(RestorePolicy.decide(world.observed()).isBlockedBy(RestoreObstacle.OWN_DATA));
+
+        world.mode = RecoveryMode.AUTO;
+        world.neverReady = false;
+        assertTrue(RestorePolicy.decide(world.observed()).isBlockedBy(RestoreObstacle.OWN_DATA));
+    }
+
+    @Test
     void restoresIntoServersWithNamesOfTheirOwn() {
         LostClusterWorld world = new LostClusterWorld();
         world.nameOf = id -> "stack-" + id;

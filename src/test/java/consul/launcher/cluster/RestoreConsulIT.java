@@ -1,0 +1,133 @@
+package consul.launcher.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Command;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// The automatic restore of a lost cluster, among applications.
+@Execution(ExecutionMode.CONCURRENT)
+final class RestoreConsulIT extends WithSnapshots {
+
+    private static final String UNSETTLED = "it isn't settled yet";
+    private static final String HELD_UP = "an instance that could hold the lost data is stopped";
+
+    @Test
+    void keepsApplicationsAtASecureClientWaitingAndTheClientHealthy() {
+        prepare("127.0.80.", "");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        variables.putAll(ClusterSecrets.tokens());
+        variables.put("CONSUL_ACL_POLICY", "deny");
+        cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
+        LocalAgent client = startClient(3);
+        LocalAgent lost = formWithSnapshot();
+        client.awaitLog("healthy: the agent works");
+        lose(lost, "stop");
+        LocalCluster.until("the client to notice the loss", () -> !client.isReady());
+
+        try (Running waiting = asApplication(client, "wait", "--timeout", "10m").start()) {
+            LocalAgent server = startServer(2);
+            server.awaitLog(HELD_UP);
+            server.awaitLog("created the token of CONSUL_ACL_DEFAULT_TOKEN");
+            join(client, server);
+            LocalCluster.until(
+                    client::logTail, () -> !waiting.isAlive() || client.log().contains(UNSETTLED));
+
+            assertTrue(waiting.isAlive(), "the application was started before the restore");
+            String why = asApplication(client, "ready").run().exits(1).stdout();
+            assertTrue(why.contains(UNSETTLED), why);
+            cluster.ask(client, "ready").exits(1);
+            cluster.ask(client, "health").exits(0);
+            awaitCheck(server, "critical", HELD_UP);
+
+            lose(lost, "terminate");
+            server.awaitLog("launcher: restored ");
+            waiting.await().exits(0);
+        }
+        assertTrue(has(client, "old"));
+        LocalCluster.until(client::logTail, client::isReady);
+        assertFalse(client.log().contains("not healthy"), client::log);
+    }
+
+    @Test
+    void savesWhatApplicationsWroteAndRestoresOverItIfToldTo() {
+        prepare("127.0.81.", "");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        variables.put("CONSUL_SNAPSHOT_OVERWRITE", "true");
+        LocalAgent lost = formWithSnapshot();
+        lose(lost, "stop");
+        LocalAgent server = startServer(2);
+        write(server, "new");
+        lose(lost, "terminate");
+
+        LocalCluster.until(server::logTail, server::isReady);
+        assertTrue(has(server, "old"), server::log);
+        assertFalse(has(server, "new"));
+
+        server.awaitLog("launcher: restored ");
+        Path replaced = store().resolve(stored("replaced-").getFirst());
+        cluster.consul()
+                .run(server.spec().address(), "snapshot", "restore", replaced.toString())
+                .exits(0);
+        LocalCluster.until("the saved key", () -> has(server, "new"));
+    }
+
+    /// The store names the instance, but its server has lost the data.
+    @Test
+    void keepsWhatApplicationsWroteByDefaultAndTurnsTheCheckCritical() throws IOException {
+        prepare("127.0.82.", "");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        LocalAgent lost = formWithSnapshot();
+        lost.kill();
+        Files.move(lost.data(), directory.resolve("lost-data"));
+        List<String> snapshots = stored("");
+        Path away = Files.move(store(), directory.resolve("away"));
+        LocalAgent server = startServer(1);
+        write(server, "new");
+        Files.move(away, store());
+
+        server.awaitLog("the new cluster has data of its own already: key new");
+        awaitCheck(server, "critical", "restore latest, which erases all that this cluster holds");
+        assertTrue(has(server, "new"));
+        assertEquals(snapshots, stored(""));
+    }
+
+    @Test
+    void restoresOverTheConfigEntriesThatConsulBootstraps() {
+        prepare("127.0.83.", """
+                "config_entries": {"bootstrap": [{"kind": "service-defaults", "name": "web", "protocol": "http"}]},
+                """);
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        lose(formWithSnapshot(), "terminate");
+
+        LocalAgent server = startServer(2);
+
+        LocalCluster.until(server::logTail, server::isReady);
+        assertTrue(has(server, "old"), server::log);
+    }
+
+    /// Sooner than the client's launcher would.
+    private static void join(LocalAgent client, LocalAgent server) {
+        String path = "/v1/agent/join/" + client.spec().address();
+        LocalCluster.until(server::logTail, () -> server.put(path, "") == 200);
+    }
+
+    /// In a container that has only the agent's address.
+    private Command asApplication(LocalAgent agent, String... arguments) {
+        return Command.launcher(List.of(arguments))
+                .with("CONSUL_DATA_DIR", directory.resolve("nowhere"))
+                .with("CONSUL_HTTP_ADDR", agent.spec().address() + ":8500");
+    }
+}
