@@ -2,7 +2,6 @@ package consul.launcher.launch;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Docs;
 import consul.launcher.config.FailSafe;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.Settings;
@@ -11,23 +10,19 @@ import consul.launcher.consul.ApiLocation;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
-import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.FounderMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.StoredNode;
 import consul.launcher.dispatch.ServerSearch;
+import consul.launcher.health.StartGate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Keeps an empty cluster from taking the place of one that has data, as far as that is decided before Consul starts.
-///
-/// Blank servers found a cluster while the survivor of an outage is away. Its leader would replace the survivor's log.
+/// It finds the servers that the [StartGate] wants to hear.
 final class EmptyClusterGuard {
-
-    /// Blank servers wait 63 s for one that they can't reach, and new instances take longer than that.
-    private static final Duration SAFE_ABSENCE = Duration.ofSeconds(60);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -35,12 +30,14 @@ final class EmptyClusterGuard {
     private final LauncherContext context;
     private final Settings settings;
     private final RecoveryFiles files;
+    private final StartGate gate;
 
     EmptyClusterGuard(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
         this.context = context;
         this.settings = context.settings().with(plan.discovery().implied());
         this.files = new RecoveryFiles(plan.dataDirectory());
+        this.gate = new StartGate(files, context.clock());
     }
 
     /// For a supervised agent.
@@ -52,10 +49,9 @@ final class EmptyClusterGuard {
             if (!isWatchedServer()) {
                 endFounding();
             } else if (isBlank) {
-                files.delete(CompleteMark.FILE);
-                new FounderMark(files).write();
+                gate.admitBlank();
             } else {
-                CompleteMark.read(files).ifPresent(this::refuseToJoinAnotherCluster);
+                refuseToJoinAnotherCluster();
             }
         } catch (IOException e) {
             context.log().warn("can't check whether an empty cluster replaces one with data: " + e.getMessage());
@@ -79,20 +75,10 @@ final class EmptyClusterGuard {
         }
     }
 
-    private void refuseToJoinAnotherCluster(CompleteMark mark) {
-        if (context.clock().instant().isBefore(mark.at().plus(SAFE_ABSENCE))) {
-            return;
-        }
-        for (AgentReport server : taggedServers()) {
-            if (server.raft().isLeader() && mark.isMissingFrom(server.raft().lastIndex())) {
-                throw new LaunchException(
-                        LaunchException.FAILED,
-                        server.name() + " leads a cluster whose log ends at index "
-                                + server.raft().lastIndex()
-                                + ", and this server has data up to index " + mark.index() + ", which that leader"
-                                + " would replace: see \"An empty cluster\" in " + Docs.page("recovery.md")
-                                + "; to give this server's data up, move " + files.data() + " away");
-            }
+    private void refuseToJoinAnotherCluster() throws IOException {
+        Optional<String> refusal = gate.refusal(this::taggedServers);
+        if (refusal.isPresent()) {
+            throw new LaunchException(LaunchException.FAILED, refusal.get());
         }
     }
 

@@ -1,0 +1,101 @@
+package consul.launcher.health;
+
+import consul.launcher.config.Docs;
+import consul.launcher.consul.AgentReport;
+import consul.launcher.datadir.CompleteMark;
+import consul.launcher.datadir.FounderMark;
+import consul.launcher.datadir.RecoveryFiles;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// What a server's data directory and the other servers mean for the start of its Consul.
+///
+/// Blank servers found a cluster while the survivor of an outage is away. Its leader would replace the survivor's log.
+public record StartGate(RecoveryFiles files, InstantSource clock) {
+
+    /// Blank servers wait 63 s for one that they can't reach, and new instances take longer than that.
+    private static final Duration SAFE_ABSENCE = Duration.ofSeconds(60);
+
+    /// The raft ids of the servers beside which the last start was refused. ECS tries again and again, and meanwhile
+    /// their log grows, or they are without a leader for a moment.
+    private static final String OTHER_CLUSTER = "launcher/other-cluster";
+
+    /// For a server without raft state, which may become the founder of a cluster.
+    public void admitBlank() throws IOException {
+        files.delete(CompleteMark.FILE);
+        files.delete(OTHER_CLUSTER);
+        new FounderMark(files).write();
+    }
+
+    /// Why a server with raft state must not start; empty if it may.
+    ///
+    /// @param taggedServers asks them, and returns those that answer
+    public Optional<String> refusal(Supplier<List<AgentReport>> taggedServers) throws IOException {
+        Optional<CompleteMark> mark = CompleteMark.read(files).filter(this::isOld);
+        if (mark.isEmpty()) {
+            return Optional.empty();
+        }
+        List<AgentReport> servers = taggedServers.get();
+        for (AgentReport server : servers) {
+            if (server.raft().isLeader()
+                    && mark.get().isMissingFrom(server.raft().lastIndex())) {
+                remember(thoseThatKnow(Set.of(server.raftId()), servers));
+                return Optional.of(refusalOfShorterLog(server, mark.get()));
+            }
+        }
+        List<AgentReport> others = thoseThatKnow(remembered(), servers);
+        remember(others);
+        return others.stream().findFirst().map(this::refusalOfSameCluster);
+    }
+
+    private static List<AgentReport> thoseThatKnow(Set<String> raftIds, List<AgentReport> servers) {
+        return servers.stream()
+                .filter(server -> !Collections.disjoint(server.serverIds(), raftIds))
+                .toList();
+    }
+
+    private Set<String> remembered() throws IOException {
+        return files.read(OTHER_CLUSTER).orElse("").lines().collect(Collectors.toSet());
+    }
+
+    private void remember(List<AgentReport> others) {
+        String raftIds = others.stream().map(other -> other.raftId() + "\n").collect(Collectors.joining());
+        try {
+            if (raftIds.isEmpty()) {
+                files.delete(OTHER_CLUSTER);
+            } else {
+                files.write(OTHER_CLUSTER, raftIds);
+            }
+        } catch (IOException e) {
+            // A full disk must not cancel a refusal. The next start compares the logs again.
+        }
+    }
+
+    private boolean isOld(CompleteMark mark) {
+        return !clock.instant().isBefore(mark.at().plus(SAFE_ABSENCE));
+    }
+
+    private String refusalOfShorterLog(AgentReport leader, CompleteMark mark) {
+        return leader.name() + " leads a cluster whose log ends at index "
+                + leader.raft().lastIndex()
+                + ", and this server has data up to index " + mark.index() + ", which that leader would replace: "
+                + advice();
+    }
+
+    private String refusalOfSameCluster(AgentReport server) {
+        return server.name() + " is a server of the cluster that lacked this server's data at an earlier start, and"
+                + " whose leader would replace it: " + advice();
+    }
+
+    private String advice() {
+        return "see \"An empty cluster\" in " + Docs.page("recovery.md") + "; to give this server's data up, move "
+                + files.data() + " away";
+    }
+}
