@@ -66,6 +66,9 @@ enum BlockedReason implements Obstacle {
             "an instance that could hold raft state did not answer",
             "make Consul on {} answer at its HTTP port, or terminate the instance; if it is no server, take the tag"
                     + " off it"),
+    OUTDATED_VOTER(
+            "enough voters answer, but their raft configurations differ so that none of them can be elected",
+            "terminate {}: their logs are behind the best one, so nothing is lost with them"),
     NO_SURVIVOR(
             "nobody holds raft state",
             "a new cluster: wait for BOOTSTRAP_EXPECT servers. A lost one: restart Consul where consul members shows"

@@ -42,6 +42,7 @@ final class QuorumPolicy {
             QuorumPolicy::identitiesDoubtful,
             QuorumPolicy::oldQuorumPossible,
             QuorumPolicy::serverMissing,
+            QuorumPolicy::votersOutdated,
             QuorumPolicy::noSurvivor);
 
     private final RecoveryFacts facts;
@@ -95,10 +96,13 @@ final class QuorumPolicy {
     /// No recovery is needed if the servers that answer could elect a holder.
     private Optional<Decision<RecoveryPlan>> quorumAnswers() {
         for (AgentReport candidate : candidates()) {
+            if (!hasAnsweringMajority(candidate)) {
+                continue;
+            }
             List<RaftServer> voters = candidate.voters();
-            int answering = voters.size() - silent(voters).size();
-            if (isMajority(answering, voters)) {
-                return notNeeded(QUORUM_ANSWERS, answering + " of " + voters.size() + " voters");
+            int votes = Election.votesFor(candidate, holders);
+            if (isMajority(votes, voters)) {
+                return notNeeded(QUORUM_ANSWERS, votes + " of " + voters.size() + " voters");
             }
         }
         return Optional.empty();
@@ -161,7 +165,7 @@ final class QuorumPolicy {
             List<MayLive> unproven = silent.stream()
                     .flatMap(voter -> liveness.mayLive(voter.id()).stream())
                     .toList();
-            if (isMajority(voters.size() - silent.size() + unproven.size(), voters)) {
+            if (!unproven.isEmpty() && isMajority(voters.size() - silent.size() + unproven.size(), voters)) {
                 return blockedBy(unproven);
             }
         }
@@ -172,6 +176,20 @@ final class QuorumPolicy {
     private Optional<Decision<RecoveryPlan>> serverMissing() {
         List<MayLive> silent = new ClosedWorld(facts).missing();
         return silent.isEmpty() ? Optional.empty() : blockedBy(silent);
+    }
+
+    /// A majority of a candidate's voters lives, so there is no plan, but they won't elect it: some have missed a
+    /// change of the configuration.
+    private Optional<Decision<RecoveryPlan>> votersOutdated() {
+        if (candidates().stream().noneMatch(this::hasAnsweringMajority)) {
+            return Optional.empty();
+        }
+        return blocked(BlockedReason.OUTDATED_VOTER, names(Election.outdated(holders)), "");
+    }
+
+    private boolean hasAnsweringMajority(AgentReport candidate) {
+        List<RaftServer> voters = candidate.voters();
+        return isMajority(voters.size() - silent(voters).size(), voters);
     }
 
     private Optional<Decision<RecoveryPlan>> noSurvivor() {

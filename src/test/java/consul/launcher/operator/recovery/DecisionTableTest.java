@@ -36,6 +36,9 @@ class DecisionTableTest {
             the same, the dead long forgotten        | drill: purged a, purged b                          | recover
             3 servers, 1 terminated                  | abc: dead a, alive b                               | QUORUM_ANSWERS
             3 servers, all alive                     | abc: alive a, alive b                              | QUORUM_ANSWERS
+            a voter never heard of the best log's    | abc: dead a, of b ab                               | OUTDATED_VOTER[i-0000000b]
+            this voter never heard of its removal    | abc: dead a, ahead b ab                            | OUTDATED_VOTER[i-0000000c]
+            the same, and the other voter is stopped | abc: stopped a, ahead b ab                         | MAY_COME_BACK[i-0000000a]
             leader flapping, quorum alive            | abc: alive a, alive b, leader 20                   | LEADER
             3 servers, 2 stopped                     | abc: stopped a, stopped b                          | MAY_COME_BACK[i-0000000a, i-0000000b]
             3 servers, 2 stopping or shutting-down   | abc: stopping a, shutting_down b                   | MAY_COME_BACK[i-0000000a, i-0000000b]
@@ -125,6 +128,9 @@ class DecisionTableTest {
                 case "of" ->
                     scene.answers(
                             which.substring(0, 1), Scene.of(which.substring(2)).raft(1, 9));
+                case "ahead" ->
+                    scene.answers(
+                            which.substring(0, 1), Scene.of(which.substring(2)).raft(6, 200));
                 // By three letters: on whose instance, with whose node id, and at whose address.
                 case "answers" -> answer(scene, which, Scene.of("abc").raft(5, 99));
                 case "empty" -> answer(scene, which.length() == 1 ? which.repeat(3) : which, AgentReport.BLANK);

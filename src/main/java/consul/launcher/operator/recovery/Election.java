@@ -1,0 +1,48 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.RaftStats;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// How the living servers with raft state would vote. Pure.
+final class Election {
+
+    private static final Comparator<RaftStats> BY_LOG =
+            Comparator.comparingLong(RaftStats::lastTerm).thenComparingLong(RaftStats::lastIndex);
+
+    private Election() {}
+
+    /// The candidate's own vote is among them.
+    static int votesFor(AgentReport candidate, List<AgentReport> holders) {
+        Set<String> asked = voterIds(candidate);
+        Set<String> granting = holders.stream()
+                .filter(holder -> asked.contains(holder.raftId()) && grantsVote(holder, candidate))
+                .map(AgentReport::raftId)
+                .collect(Collectors.toSet());
+        return granting.size();
+    }
+
+    /// Raft refuses a candidate with a worse log. Current Consul also refuses one that it doesn't know as a voter.
+    private static boolean grantsVote(AgentReport holder, AgentReport candidate) {
+        return BY_LOG.compare(holder.raft(), candidate.raft()) <= 0
+                && voterIds(holder).contains(candidate.raftId());
+    }
+
+    /// The servers that have missed a change of the voters.
+    ///
+    /// @param holders the best log first
+    static List<AgentReport> outdated(List<AgentReport> holders) {
+        Set<String> latest = voterIds(holders.getFirst());
+        return holders.stream()
+                .filter(holder -> !voterIds(holder).equals(latest))
+                .toList();
+    }
+
+    private static Set<String> voterIds(AgentReport server) {
+        return server.voters().stream().map(RaftServer::id).collect(Collectors.toSet());
+    }
+}
