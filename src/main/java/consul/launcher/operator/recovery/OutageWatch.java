@@ -96,15 +96,26 @@ final class OutageWatch {
     /// A blank Consul counts every server that gossip remembers as a founder, and takes one that it can't reach for
     /// 63 s for blank. That one may be the survivor, whose log the new cluster would replace. Or it is dead, and
     /// the new cluster would never have a leader.
+    ///
+    /// Where the living are enough by themselves a restart does harm: a Consul that has once seen the survivor's
+    /// peers founds nothing, and a restarted one would do so at once.
     private void keepFromFoundingWithoutOthers() {
         OwnAgent own = evidence.askOwnAgent();
-        boolean remembersLostServers = !own.servers().stream().allMatch(Member::isLiveServer);
-        if (evidence.wasBlank() && remembersLostServers) {
+        if (evidence.wasBlank() && hasLost(own.servers()) && areTooFewAlive(own.servers())) {
             applier.restartToForgetLostServers();
             nextGossipCheck = context.now().plus(PAUSE_AFTER_RESTART);
         } else {
             nextGossipCheck = context.now().plus(LOOK_INTERVAL);
         }
+    }
+
+    private static boolean hasLost(List<Member> servers) {
+        return !servers.stream().allMatch(Member::isLiveServer);
+    }
+
+    private static boolean areTooFewAlive(List<Member> servers) {
+        long alive = servers.stream().filter(Member::isLiveServer).count();
+        return servers.stream().anyMatch(server -> alive < server.expectedServers());
     }
 
     private void lookIfDue(Instant now) throws IOException {
@@ -154,6 +165,10 @@ final class OutageWatch {
     private void onBlocked(Decision<RecoveryPlan> blocked, RecoveryFacts facts) {
         if (blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE)) {
             decideAgainBy(nextProofAt(facts));
+        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && hasLost(facts.members())) {
+            // It may have seen the peers of a server that is dead by now, and then founds no cluster.
+            applier.restartToForgetLostServers();
+            backOffAfterStop();
         } else {
             backOff();
         }

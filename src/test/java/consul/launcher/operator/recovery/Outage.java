@@ -121,7 +121,7 @@ class Outage implements InProcessLauncher.World {
     Outage() {
         for (String letter : List.of("a", "b", "c")) {
             raft(letter, 100);
-            members.add(Scene.member(instance(letter), id(letter), address(letter), Member.Status.ALIVE));
+            members.add(Scene.member(instance(letter), id(letter), address(letter), Member.Status.ALIVE, 3));
             instances.put(instance(letter), State.RUNNING);
         }
         leader(address("b"));

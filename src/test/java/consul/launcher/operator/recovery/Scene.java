@@ -133,6 +133,12 @@ final class Scene {
                 name, Member.host(address), 8301, status, Map.of("role", "consul", "id", raftId, "port", "8300"));
     }
 
+    /// @param expected its `-bootstrap-expect`
+    static Member member(String name, String raftId, String address, Member.Status status, int expected) {
+        var tags = Map.of("role", "consul", "id", raftId, "port", "8300", "expect", String.valueOf(expected));
+        return new Member(name, Member.host(address), 8301, status, tags);
+    }
+
     /// Terminated, proven so within seconds of the loss, and gone from gossip's living.
     Scene dead(String letter) {
         return dead(letter, COMPLETE.plusSeconds(5));

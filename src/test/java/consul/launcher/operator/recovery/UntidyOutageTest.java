@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.operator.aws.Ec2Instance;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -118,6 +120,27 @@ final class UntidyOutageTest {
         blank.fail("b");
         blank.poll(replacement, 10);
 
+        assertEquals(List.of("stop", "start"), blank.did);
+    }
+
+    /// They have seen the survivor's peers, and so found nothing until they are restarted.
+    @Test
+    void restartsBlankServersThatAreEnoughForAClusterOnlyWhenNobodyHoldsData() {
+        Outage blank = new Outage();
+        List.of("a", "b", "c").forEach(letter -> blank.raft(letter, AgentReport.BLANK));
+        blank.raft("d", 100);
+        blank.members.add(Scene.member(Scene.instance("d"), Scene.id("d"), Scene.address("d"), Member.Status.ALIVE));
+        blank.instances.put(Scene.instance("d"), Ec2Instance.State.RUNNING);
+        blank.leader("");
+        InProcessLauncher replacement = blank.launcher();
+        blank.poll(replacement, 60);
+
+        blank.fail("d");
+        blank.poll(replacement, 300);
+        assertEquals(List.of(), blank.did);
+
+        blank.instances.put(Scene.instance("d"), Ec2Instance.State.TERMINATED);
+        assertTrue(blank.pollUntil(replacement, () -> !blank.did.isEmpty()), blank.said::toString);
         assertEquals(List.of("stop", "start"), blank.did);
     }
 }
