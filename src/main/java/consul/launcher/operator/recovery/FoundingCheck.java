@@ -38,6 +38,10 @@ final class FoundingCheck {
         if (!mark.exists()) {
             return true;
         }
+        if (!self.isVoter()) {
+            // It may be joining a cluster that has data. Then its launcher deletes the mark.
+            return false;
+        }
         boolean isSettled = findsNoHolder(own, self);
         if (isSettled) {
             mark.delete();

@@ -32,7 +32,7 @@ final class FoundingPolicy {
         for (AgentReport answer : answers) {
             present.add(answer.name());
             present.add(Member.host(answer.address()));
-            if (!answer.raft().isBlank() && !answer.knows(self.raftId())) {
+            if (!answer.raft().isBlank() && !givesVoteTo(answer, self)) {
                 holders.add(answer.name());
             }
         }
@@ -42,6 +42,11 @@ final class FoundingPolicy {
             }
         }
         return holders;
+    }
+
+    /// All servers of a founder's cluster do. The leader of an earlier one adds the founder too, but without a vote.
+    private static boolean givesVoteTo(AgentReport other, AgentReport founder) {
+        return other.voters().stream().anyMatch(voter -> voter.id().equals(founder.raftId()));
     }
 
     private static boolean isAmong(Ec2Instance instance, Set<String> namesAndAddresses) {

@@ -26,7 +26,8 @@ final class FoundingPolicyTest {
         "RUNNING,       ALIVE,  silent, false", // a client
         "RUNNING,       NONE,   blank,  false",
         "RUNNING,       ALIVE,  member, false",
-        "RUNNING,       ALIVE,  old,    true"
+        "RUNNING,       ALIVE,  old,    true",
+        "RUNNING,       ALIVE,  adding, true" // the old cluster has a leader, which has just added the founder
     })
     void findsAnInstanceThatMayHoldEarlierData(
             Ec2Instance.State state, Member.Status gossip, String answer, boolean holds) {
@@ -36,6 +37,8 @@ final class FoundingPolicyTest {
             case "blank" -> List.of(report("b", AgentReport.BLANK));
             case "member" -> List.of(report("b", NEW_CLUSTER));
             case "old" -> List.of(report("b", Scene.raft(7, 900, Scene.server("b", true), Scene.server("c", true))));
+            case "adding" ->
+                List.of(report("b", Scene.raft(7, 900, Scene.server("b", true), Scene.server("a", false))));
             default -> List.of();
         };
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.config.RecoveryMode;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
+import consul.launcher.datadir.FounderMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.Ec2Instance;
 import java.io.IOException;
@@ -142,5 +143,17 @@ final class UntidyOutageTest {
         blank.instances.put(Scene.instance("d"), Ec2Instance.State.TERMINATED);
         assertTrue(blank.pollUntil(replacement, () -> !blank.did.isEmpty()), blank.said::toString);
         assertEquals(List.of("stop", "start"), blank.did);
+    }
+
+    @Test
+    void doesNotCallAClusterNewWhoseDataAJoiningServerStillWaitsFor() throws IOException {
+        Outage joining = new Outage();
+        new FounderMark(joining.files).write();
+        joining.raft("a", AgentReport.BLANK);
+        joining.fail("c");
+
+        joining.calm(joining.launcher());
+
+        assertFalse(joining.said.has("new and empty"), joining.said::toString);
     }
 }
