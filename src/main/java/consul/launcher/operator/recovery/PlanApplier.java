@@ -42,6 +42,8 @@ record PlanApplier(RecoveryContext context, Evidence evidence, RecoveryReporter 
             // Copying can take minutes, and a gap in the watch would begin the confirmation time anew.
             backup.prepare(evidence::pollLeader);
             context.copier().requireRoomForConsul();
+            // The second check goes by this answer, and servers may have joined during the copy.
+            evidence.askOwnAgent();
             if (evidence.pollLeader()) {
                 return false;
             }

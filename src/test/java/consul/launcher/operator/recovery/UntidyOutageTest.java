@@ -93,6 +93,22 @@ final class UntidyOutageTest {
     }
 
     @Test
+    void appliesNoPlanThatLacksAServerWhichJoinedWhileTheRaftDirectoryWasCopied() {
+        it.copying = Duration.ofSeconds(30);
+        it.lose();
+        Member untagged = Scene.member(Scene.instance("d"), Scene.id("d"), Scene.address("d"), Member.Status.ALIVE);
+        it.onAskedForLeader = () -> {
+            if (it.planned().isPresent() && !it.members.contains(untagged)) {
+                it.members.add(untagged);
+            }
+        };
+
+        assertTrue(it.pollUntil(launcher, () -> it.did.contains("start")), it.said::toString);
+
+        assertEquals(List.of("stop", "start"), it.did);
+    }
+
+    @Test
     void reportsAPlanAsAppliedThatConsulStoredBeforeItDied() {
         it.starting = Duration.ofHours(1);
         it.lose();
