@@ -37,6 +37,9 @@ final class RecoveryReporter {
     private Optional<Instant> leaderlessSince = Optional.empty();
     private @Nullable Decision<RecoveryPlan> reported;
 
+    /// The latest report, for as long as it couldn't be written. Without it `recovery apply` finds no plan.
+    private @Nullable OutageReport unwritten;
+
     RecoveryReporter(RecoveryContext context) {
         this.context = context;
         this.files = context.files();
@@ -79,6 +82,9 @@ final class RecoveryReporter {
     /// @param planWarning stands below a plan
     void decision(Decision<RecoveryPlan> decision, String planWarning) {
         if (reported != null && gist(reported).equals(gist(decision))) {
+            if (unwritten != null) {
+                write(unwritten);
+            }
             return;
         }
         reported = decision;
@@ -152,7 +158,11 @@ final class RecoveryReporter {
     }
 
     private void write(OutageReport report) {
-        attempt("consul-launcher recovery won't show what is known", () -> report.write(files));
+        unwritten = report;
+        attempt("consul-launcher recovery won't show what is known", () -> {
+            report.write(files);
+            unwritten = null;
+        });
     }
 
     private void warnOnce(String line) {

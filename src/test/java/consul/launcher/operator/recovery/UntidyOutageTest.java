@@ -93,6 +93,19 @@ final class UntidyOutageTest {
     }
 
     @Test
+    void reportsAPlanThatItMadeOnAFullDiskOnceThereIsRoom() {
+        it.mode = RecoveryMode.ADVISE;
+        InProcessLauncher advising = it.calm(it.launcher());
+        it.disk.unwritable.add(RecoveryFiles.REPORT);
+        it.lose();
+        assertTrue(it.pollUntil(advising, () -> it.said.has("By hand: ")), it.said::toString);
+
+        it.disk.unwritable.clear();
+
+        assertTrue(it.pollUntil(advising, () -> it.planned().isPresent()));
+    }
+
+    @Test
     void appliesNoPlanThatLacksAServerWhichJoinedWhileTheRaftDirectoryWasCopied() {
         it.copying = Duration.ofSeconds(30);
         it.lose();
