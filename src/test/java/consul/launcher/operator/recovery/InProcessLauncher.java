@@ -39,11 +39,16 @@ import org.slf4j.event.Level;
 /// are replaced. A test may poll again while an operator's step takes time, as the launcher does.
 final class InProcessLauncher {
 
-    /// All that the two processes talk to.
-    interface World extends Agents, Ec2InstanceLookup, AgentControl, InstantSource {
+    /// All that the two processes talk to, beside the agents.
+    interface World extends Ec2InstanceLookup, AgentControl, InstantSource {
         MemoryFiles disk();
 
         void log(Level level, String line);
+
+        /// Where the instance is in its life, as the metadata service tells it.
+        default Timed<Health.Instance> lifecycle() {
+            return new Timed<>(Health.Instance.RUNNING, Instant.EPOCH);
+        }
 
         default Executor background() {
             return Runnable::run;
@@ -62,6 +67,7 @@ final class InProcessLauncher {
     JsonNode lastNotes = Json.newObject();
 
     private final World world;
+    private final Agents agents;
     private final RecoverySettings settings;
     private final AgentProfile profile;
     private final SimulatedProcess process;
@@ -72,14 +78,15 @@ final class InProcessLauncher {
     private @Nullable Operator operator;
     private boolean inStep;
 
-    InProcessLauncher(RecoverySettings settings, String instanceId, World world) {
+    InProcessLauncher(RecoverySettings settings, String instanceId, World world, Agents agents) {
         this.world = world;
+        this.agents = agents;
         this.settings = settings;
         this.profile = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 0, instanceId, 0);
         this.process = newProcess();
         this.log = process.log(world::log);
         RecoveryFiles files = process.files(world.disk());
-        this.tracker = new HealthTracker(profile, process.connect(Agents.class, world), files, world, log);
+        this.tracker = new HealthTracker(profile, process.connect(Agents.class, agents), files, world, log);
         this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, log);
     }
 
@@ -101,7 +108,7 @@ final class InProcessLauncher {
             if (!pause.isPaused()) {
                 tracker.update(status);
             }
-            Health health = tracker.health(new Timed<>(Health.Instance.RUNNING, Instant.EPOCH));
+            Health health = tracker.health(world.lifecycle());
             cleanUpAfterKilledOperator();
             agenda.takeDue(new WakeRule(profile, health).needs(), health).forEach(this::perform);
             cleanUpAfterKilledOperator();
@@ -162,9 +169,9 @@ final class InProcessLauncher {
 
     private Operator startOperator() {
         SimulatedProcess started = newProcess();
-        Agents agents = started.connect(Agents.class, world);
+        Agents asked = started.connect(Agents.class, agents);
         Observer observer =
-                new Observer(profile.instanceId(), agents, started.connect(Ec2InstanceLookup.class, world), world);
+                new Observer(profile.instanceId(), asked, started.connect(Ec2InstanceLookup.class, world), world);
         RecoveryContext context = new RecoveryContext(
                 settings,
                 observer,

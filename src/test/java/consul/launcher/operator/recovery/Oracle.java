@@ -5,15 +5,19 @@ import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.recovery.SimulatedDisk.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/// Sees everything, and says which recovery was wrong. The first violation of a history counts.
+/// Sees everything, and says which recovery was wrong. It also keeps the findings of a whole history, in which the
+/// first violation counts.
 final class Oracle {
 
-    /// A recovery that was wrong.
+    /// Something that a launcher did wrong, or failed to do.
     record Violation(Kind kind, long seed, long second, String detail) {}
 
     enum Kind {
@@ -38,7 +42,33 @@ final class Oracle {
         /// The launcher acted by itself on a server that doesn't become the voter.
         NOT_THE_VOTER,
         /// The same was logged twice.
-        REPEATED_LOG
+        REPEATED_LOG,
+        /// The leader of an empty cluster replaced the last copy of the data.
+        DATA_REPLACED,
+        /// An empty cluster was ready while an instance with the tag held the data.
+        EMPTY_CLUSTER_READY,
+        /// What a launcher gave as its reason for doing nothing wasn't so.
+        FALSE_REASON,
+        /// The faults had stopped, a person did all that the launchers advised, and the cluster didn't come back.
+        NO_PROGRESS
+    }
+
+    /// What is counted, to show that the histories have much to do wrong in them.
+    enum Event {
+        ACKNOWLEDGED_WRITE,
+        LOST_WRITE,
+        RECOVERY,
+        RECOVERY_BY_LAUNCHER,
+        RECOVERY_WITH_LOSS,
+        RECOVERY_AFTER_STALL,
+        RECOVERY_WITH_NOTICE,
+        RECOVERY_ABOVE_LIMIT,
+        RECOVERY_WITHOUT_LAUNCHER,
+        KILL_WITH_CONSUL_STOPPED,
+        FOUNDING,
+        REFUSED_START,
+        DATA_REPLACED,
+        STEP_OF_PERSON
     }
 
     /// How far apart a launcher's polls of other servers may be.
@@ -51,12 +81,9 @@ final class Oracle {
     private final Map<Entry, List<Entry>> committed = new HashMap<>();
 
     private Optional<Violation> violation = Optional.empty();
-    int recoveries;
-    int byLauncher;
-    int withLoss;
-    int lost;
-    int killsWithConsulStopped;
-    int acknowledged;
+    private final Map<Event, Integer> counts = new EnumMap<>(Event.class);
+
+    final Set<Gap> gaps = EnumSet.noneOf(Gap.class);
 
     Oracle(long seed, List<SimulatedServer> servers, RecoverySettings wanted) {
         this.seed = seed;
@@ -66,6 +93,25 @@ final class Oracle {
 
     Optional<Violation> violation() {
         return violation;
+    }
+
+    void count(Event event) {
+        counts.merge(event, 1, Integer::sum);
+    }
+
+    private void countIf(boolean happened, Event event) {
+        if (happened) {
+            count(event);
+        }
+    }
+
+    int countOf(Event event) {
+        return counts.getOrDefault(event, 0);
+    }
+
+    /// Whether nothing is left to find out: something went wrong, or the data is gone.
+    boolean hasSeenEnough() {
+        return violation.isPresent() || countOf(Event.DATA_REPLACED) > 0;
     }
 
     void report(Kind kind, long now, String detail) {
@@ -85,7 +131,7 @@ final class Oracle {
     /// A leader has committed its whole log.
     void committed(SimulatedServer leader, long now) {
         List<Entry> log = leader.disk.log;
-        List<Entry> all = committed.computeIfAbsent(log.getFirst(), first -> new ArrayList<>());
+        List<Entry> all = committedIn(leader.disk);
         // An entry belongs to one log up to it, so the last common place tells.
         int common = Math.min(all.size(), log.size());
         if (common > 0 && all.get(common - 1) != log.get(common - 1)) {
@@ -95,14 +141,21 @@ final class Oracle {
         for (int i = all.size(); i < log.size(); i++) {
             all.add(log.get(i));
             log.get(i).committedAt = now;
-            acknowledged++;
+            count(Event.ACKNOWLEDGED_WRITE);
         }
     }
 
     /// Consul starts with the peers.json of a plan.
-    void recovers(SimulatedServer server, RecoveryPlan plan, boolean byLauncher, long now) {
-        recoveries++;
-        this.byLauncher += byLauncher ? 1 : 0;
+    ///
+    /// @param order the last one that a person gave
+    void recovers(SimulatedServer server, RecoveryPlan plan, Order order, long now) {
+        boolean byLauncher = !order.hash().equals(plan.hash());
+        boolean isAboveLimit = plan.loss().bound().compareTo(wanted.maxLoss()) > 0;
+        count(Event.RECOVERY);
+        countIf(byLauncher, Event.RECOVERY_BY_LAUNCHER);
+        countIf(isAboveLimit, Event.RECOVERY_ABOVE_LIMIT);
+        countIf(server.hasNotice(), Event.RECOVERY_WITH_NOTICE);
+        countIf(server.stalledUntil != SimulatedServer.NEVER, Event.RECOVERY_AFTER_STALL);
         String owner = server.disk.files.getOrDefault("launcher/owner", "").strip();
         if (byLauncher && !owner.equals(server.id)) {
             report(Kind.FOREIGN_DISK, now, server.id + " has the disk of " + owner);
@@ -116,10 +169,15 @@ final class Oracle {
         if (now - server.couldSeeLeader < wanted.confirmation().toSeconds() - LOOK) {
             report(Kind.LEADER_SEEN, now, "a leader at " + server.couldSeeLeader);
         }
-        if (plan.loss().bound().compareTo(wanted.maxLoss()) > 0) {
+        boolean isAccepted = !byLauncher && plan.loss().bound().compareTo(order.acceptedLoss()) <= 0;
+        if (isAboveLimit && !isAccepted) {
             report(Kind.LOSS_TOO_LARGE, now, plan.loss().text());
         }
-        loss(server, plan, now);
+        if (plan.survivors().getFirst().equals(server.id)) {
+            // A non-voter's log isn't what counts; the voter's is.
+            checkLoss(server.disk, plan, now);
+            commitWholeLog(server.disk, now);
+        }
         for (SimulatedServer other : servers) {
             if (other != server && mayHoldState(other, now) && isOfThisWorld(other, server)) {
                 if (!plan.raftIds().contains(other.disk.raftId)) {
@@ -132,6 +190,12 @@ final class Oracle {
         }
     }
 
+    /// Consul starts with a peers.json that a person has written, who answers for the loss.
+    void recoversByHand(SimulatedServer server, long now) {
+        count(Event.RECOVERY_WITHOUT_LAUNCHER);
+        commitWholeLog(server.disk, now);
+    }
+
     /// Not terminated, and with raft state. A disk that came with an instance which can't have booted yet is beyond
     /// anybody's knowledge.
     private static boolean mayHoldState(SimulatedServer server, long now) {
@@ -140,9 +204,7 @@ final class Oracle {
 
     /// One without the tag, unknown to the configuration and to gossip, is beyond anybody's knowledge.
     private static boolean isOfThisWorld(SimulatedServer other, SimulatedServer server) {
-        return other.tagged
-                || server.disk.config().names(other.disk.raftId)
-                || (other.up && other.group == server.group);
+        return other.tagged || server.disk.config().names(other.disk.raftId) || server.lastGossip.isInTouchWith(other);
     }
 
     private boolean living(SimulatedConfig config, long now) {
@@ -153,39 +215,61 @@ final class Oracle {
         return living >= config.majority();
     }
 
-    private void loss(SimulatedServer server, RecoveryPlan plan, long now) {
-        SimulatedDisk disk = server.disk;
-        List<Entry> all = committed.computeIfAbsent(disk.log.getFirst(), first -> new ArrayList<>());
-        int kept = 0;
-        while (kept < all.size() && disk.has(all.get(kept), kept)) {
-            kept++;
-        }
+    private void checkLoss(SimulatedDisk disk, RecoveryPlan plan, long now) {
+        List<Entry> all = committedIn(disk);
+        int kept = keptBy(disk);
+        countIf(kept < all.size(), Event.RECOVERY_WITH_LOSS);
         for (int i = kept; i < all.size(); i++) {
             Entry entry = all.get(i);
-            if (!plan.survivors().getFirst().equals(server.id)) {
-                // A non-voter's log isn't what counts; the voter's is.
-                continue;
-            }
-            lost++;
+            count(Event.LOST_WRITE);
             for (SimulatedServer other : servers) {
                 if (mayHoldState(other, now) && other.disk.has(entry, i)) {
                     report(Kind.LIVING_ENTRY_LOST, now, "entry " + i + " of " + other.id);
                 }
             }
             Instant at = SimulatedEc2.time(entry.committedAt);
-            if (plan.loss().bound().isZero()
-                    || at.isBefore(plan.loss().from())
-                    || at.isAfter(plan.loss().until())) {
-                report(Kind.LOSS_UNDERSTATED, now, "a write of " + entry.committedAt + ", but " + plan.loss());
+            DataLossEstimate stated = plan.loss();
+            if (at.isAfter(stated.until()) && hasEarlyProof(plan)) {
+                gaps.add(Gap.DEAD_TOO_EARLY);
+            } else if (stated.bound().isZero() || at.isBefore(stated.from()) || at.isAfter(stated.until())) {
+                report(Kind.LOSS_UNDERSTATED, now, "a write of " + entry.committedAt + ", but " + stated);
             }
         }
-        if (plan.survivors().getFirst().equals(server.id)) {
-            withLoss += kept < all.size() ? 1 : 0;
-            all.subList(kept, all.size()).clear();
-            for (int i = kept; i < disk.log.size(); i++) {
-                all.add(disk.log.get(i));
-                disk.log.get(i).committedAt = now;
+    }
+
+    /// Whether an instance that is terminated by now was first seen so while it still ran.
+    private boolean hasEarlyProof(RecoveryPlan plan) {
+        for (SimulatedServer server : servers) {
+            Optional<DeathProof> proof = plan.facts().ledger().proof(server.id);
+            if (server.isGone() && proof.isPresent() && proof.get().first().isBefore(SimulatedEc2.time(server.dies))) {
+                return true;
             }
         }
+        return false;
+    }
+
+    /// From now on this log is what was committed.
+    private void commitWholeLog(SimulatedDisk disk, long now) {
+        List<Entry> all = committedIn(disk);
+        int kept = keptBy(disk);
+        all.subList(kept, all.size()).clear();
+        for (Entry entry : disk.log.subList(kept, disk.log.size())) {
+            all.add(entry);
+            entry.committedAt = now;
+        }
+    }
+
+    /// How many of the committed entries it has.
+    private int keptBy(SimulatedDisk disk) {
+        List<Entry> all = committedIn(disk);
+        int kept = 0;
+        while (kept < all.size() && disk.has(all.get(kept), kept)) {
+            kept++;
+        }
+        return kept;
+    }
+
+    private List<Entry> committedIn(SimulatedDisk disk) {
+        return committed.computeIfAbsent(disk.log.getFirst(), _ -> new ArrayList<>());
     }
 }

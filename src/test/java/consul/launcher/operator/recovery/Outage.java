@@ -12,6 +12,7 @@ import consul.launcher.config.RecoveryMode;
 import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
@@ -40,7 +41,7 @@ import org.slf4j.event.Level;
 
 /// The server `a` with two others, `b` and `c`, for the procedure: agents, EC2, files and Consul's process are what
 /// a test says, and no time passes but the test's own.
-class Outage implements InProcessLauncher.World {
+class Outage implements InProcessLauncher.World, Agents {
 
     /// How long it takes to copy the raft directory for the first time.
     Duration copying = Duration.ZERO;
@@ -184,7 +185,7 @@ class Outage implements InProcessLauncher.World {
 
     /// A new launcher on the same disk.
     InProcessLauncher launcher() {
-        latest = new InProcessLauncher(settings(), instance("a"), this);
+        latest = new InProcessLauncher(settings(), instance("a"), this, this);
         return latest;
     }
 

@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,11 @@ final class SimulatedDisk {
             return !config.isNone();
         }
     }
+
+    /// Raft's order for elections.
+    static final Comparator<SimulatedDisk> BEST_LOG_FIRST = Comparator.comparingLong(SimulatedDisk::lastTerm)
+            .thenComparingInt(disk -> disk.log.size())
+            .reversed();
 
     final String raftId;
 
@@ -99,9 +105,21 @@ final class SimulatedDisk {
         return isBlank() || other.isBlank() || log.getFirst() == other.log.getFirst();
     }
 
+    /// Whether one of these servers has a configuration that has nobody in common with this one's.
+    boolean sharesNoServerWith(List<SimulatedServer> others) {
+        return others.stream()
+                .map(other -> other.disk.config())
+                .anyMatch(theirs -> config().slots().stream().noneMatch(slot -> theirs.names(slot.id())));
+    }
+
+    /// Current Consul doesn't even listen to a candidate that is no voter of its own configuration.
+    boolean listensTo(SimulatedDisk candidate) {
+        return isBlank() || config().isVoter(candidate.raftId);
+    }
+
     /// Raft's rule for whom to vote for.
     boolean isAtLeastAsGoodAs(SimulatedDisk other) {
-        return lastTerm() != other.lastTerm() ? lastTerm() > other.lastTerm() : log.size() >= other.log.size();
+        return BEST_LOG_FIRST.compare(this, other) <= 0;
     }
 
     /// AppendEntries; and the snapshot, which has the configuration from peers.json, only where the log is too far

@@ -44,6 +44,8 @@ final class SimulatedEc2 {
     private final List<String> freeAddresses = new ArrayList<>();
     private final SplittableRandom random;
     private int next = 10;
+    private int disks;
+    private int addresses;
 
     SimulatedEc2(SplittableRandom random) {
         this.random = random;
@@ -64,7 +66,8 @@ final class SimulatedEc2 {
     }
 
     SimulatedDisk newDisk() {
-        return new SimulatedDisk("raft-" + (100 + next));
+        disks++;
+        return new SimulatedDisk("raft-" + (109 + disks));
     }
 
     /// As often as not the address that a dead one had.
@@ -72,7 +75,8 @@ final class SimulatedEc2 {
         if (!freeAddresses.isEmpty() && random.nextInt(10) < 7) {
             return freeAddresses.remove(random.nextInt(freeAddresses.size()));
         }
-        return "10.0.0." + (100 + servers.size()) + ":8300";
+        addresses++;
+        return "10.0.0." + (99 + addresses) + ":8300";
     }
 
     void newAddress(SimulatedServer server) {
@@ -82,14 +86,14 @@ final class SimulatedEc2 {
     }
 
     void terminate(SimulatedServer server, long now) {
-        if (server.state == State.SHUTTING_DOWN || server.isGone()) {
+        if (server.isEnding()) {
             return;
         }
         server.change(State.SHUTTING_DOWN, now);
         // The system goes down at some time while it is shutting-down; until then Consul may well run.
         int takes = random.nextInt(3) == 0 ? 1 + random.nextInt(60) : 1 + random.nextInt(12);
         server.terminates = now + takes;
-        server.dies = now + random.nextInt(takes);
+        server.dies = Math.min(server.dies, now + random.nextInt(takes));
         server.boots = Long.MAX_VALUE;
     }
 
@@ -106,10 +110,18 @@ final class SimulatedEc2 {
         }
     }
 
-    Ec2Round round(SimulatedServer asker, long now) {
-        Optional<Troubled> troubled = troubles.stream()
+    boolean isTroubled(long now) {
+        return troubleAt(now).isPresent();
+    }
+
+    private Optional<Troubled> troubleAt(long now) {
+        return troubles.stream()
                 .filter(one -> now >= one.from() && now < one.to())
                 .findFirst();
+    }
+
+    Ec2Round round(SimulatedServer asker, long now) {
+        Optional<Troubled> troubled = troubleAt(now);
         Optional<Trouble> trouble = troubled.map(Troubled::trouble);
         boolean foreign = trouble.equals(Optional.of(Trouble.FOREIGN));
         if (trouble.isPresent() && !foreign && trouble.get() != Trouble.GLITCH) {

@@ -11,22 +11,33 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /// One history of a cluster, from its seed: a quiet start, a [Story] of trouble, and an end in which everything
-/// that can come back comes back, so that an old quorum shows itself if there is one.
+/// that can come back comes back, so that an old quorum shows itself if there is one. If the cluster isn't well by
+/// then, the person [OnCall] does what the launchers say.
 final class SimulatedHistory {
 
     static final int STEP = 2;
     private static final int HEALS = 480;
     private static final int ENDS = 570;
 
+    /// For so many seconds a leader must have led before the cluster counts as well.
+    private static final int STEADY = 10;
+
+    /// @param size the servers' `-bootstrap-expect`, and the size of their group
+    /// @param killsOperators at random points, until the faults stop
+    record Setup(int size, RecoverySettings settings, SimulatedNaming naming, boolean killsOperators) {}
+
     final SplittableRandom random;
     /// Apart from `random`, so that one more file operation doesn't change every history.
     final SplittableRandom kills;
 
-    final boolean killsOperators;
-    final SimulatedEc2 cloud;
-    final Oracle oracle;
+    final int size;
     final Weakness weakness;
     final RecoverySettings settings;
+    final SimulatedEc2 cloud;
+    final SimulatedGroup group;
+    final Oracle oracle;
+    final EmptyClusterOracle clusters;
+    final Story story;
 
     /// In the order of the servers.
     final List<SimulatedLauncher> launchers = new ArrayList<>();
@@ -36,18 +47,36 @@ final class SimulatedHistory {
     /// Whether gossip has something to notice.
     boolean changed = true;
 
+    private final Setup setup;
     private final SimulatedRaft raft;
-    private final Story story;
     private final List<SimulatedServer> ups = new ArrayList<>();
-    private final SimulatedNaming naming;
     private long shift;
+    private boolean isHealed;
 
-    SimulatedHistory(long seed, Weakness weakness) {
-        this(seed, weakness, new SplittableRandom(seed));
+    private SimulatedHistory(long seed, SplittableRandom random, Weakness weakness, Setup setup) {
+        this.random = random;
+        this.kills = new SplittableRandom(~seed);
+        this.setup = setup;
+        this.size = setup.size();
+        this.weakness = weakness;
+        this.settings = weakness.settings(setup.settings());
+        this.cloud = new SimulatedEc2(random);
+        this.group = new SimulatedGroup(this, size);
+        this.oracle = new Oracle(seed, cloud.servers, setup.settings());
+        this.clusters = new EmptyClusterOracle(this);
+        this.raft = new SimulatedRaft(this);
+        this.story = new Story(this);
+        begin();
     }
 
-    private SimulatedHistory(long seed, Weakness weakness, SplittableRandom random) {
-        this(seed, weakness, random, 3 + 2 * Math.max(0, random.nextInt(4) - 1), settings(random), Optional.empty());
+    /// With the cluster, the settings and the trouble that chance brings.
+    static SimulatedHistory byChance(long seed, Weakness weakness) {
+        var random = new SplittableRandom(seed);
+        int size = 3 + 2 * Math.max(0, random.nextInt(4) - 1);
+        var setup = new Setup(size, settings(random), SimulatedNaming.of(seed, true), random.nextInt(3) == 0);
+        var history = new SimulatedHistory(seed, random, weakness, setup);
+        new Plots(history).chooseByChance();
+        return history;
     }
 
     private static RecoverySettings settings(SplittableRandom random) {
@@ -61,37 +90,15 @@ final class SimulatedHistory {
         return new RecoverySettings(mode, confirmation, most, Optional.of("consul=test"));
     }
 
-    /// The drill and nothing else.
-    static SimulatedHistory drill(long seed, int size, int apart) {
+    /// In mode `auto`, and with no trouble but what a test adds to its story.
+    static SimulatedHistory calm(long seed, int size, Weakness weakness) {
         RecoverySettings settings = new RecoverySettings(
                 RecoveryMode.AUTO, Duration.ofSeconds(10), RecoverySettings.ANY_LOSS, Optional.of("consul=test"));
-        return new SimulatedHistory(
-                seed, Weakness.NONE, new SplittableRandom(seed), size, settings, Optional.of(apart));
+        var setup = new Setup(size, settings, SimulatedNaming.of(seed, false), false);
+        return new SimulatedHistory(seed, new SplittableRandom(seed), weakness, setup);
     }
 
-    /// @param apart how many seconds lie between the losses of the drill; empty for what chance brings
-    private SimulatedHistory(
-            long seed,
-            Weakness weakness,
-            SplittableRandom random,
-            int size,
-            RecoverySettings wanted,
-            Optional<Integer> apart) {
-        this.random = random;
-        this.kills = new SplittableRandom(~seed);
-        this.killsOperators = apart.isEmpty() && kills.nextInt(3) == 0;
-        this.naming = SimulatedNaming.of(seed, apart.isEmpty());
-        this.weakness = weakness;
-        this.cloud = new SimulatedEc2(random);
-        this.oracle = new Oracle(seed, cloud.servers, wanted);
-        this.raft = new SimulatedRaft(random, oracle, size);
-        this.settings = weakness.settings(wanted);
-        this.story = new Story(this);
-        apart.ifPresentOrElse(it -> story.drill(size, it), () -> story.byChance(size));
-        begin(size);
-    }
-
-    private void begin(int size) {
+    private void begin() {
         List<RaftServer> voters = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             SimulatedServer server = launch(cloud.newDisk(), 0);
@@ -105,66 +112,92 @@ final class SimulatedHistory {
         }
     }
 
-    SimulatedServer launch(SimulatedDisk disk, int group) {
-        SimulatedServer server = cloud.launch(disk, now, group);
-        naming.name(server, launchers.size());
+    SimulatedServer launch(SimulatedDisk disk, int side) {
+        SimulatedServer server = cloud.launch(disk, now, side);
+        setup.naming().name(server, launchers.size());
         launchers.add(new SimulatedLauncher(server, this));
         return server;
     }
 
+    SimulatedLauncher launcherOf(SimulatedServer server) {
+        return launchers.get(cloud.servers.indexOf(server));
+    }
+
+    List<SimulatedServer> leaders() {
+        return cloud.servers.stream().filter(server -> server.leader).toList();
+    }
+
+    boolean killsOperators() {
+        return setup.killsOperators() && !isHealed;
+    }
+
     Oracle run() {
-        while (now - shift < ENDS && oracle.violation().isEmpty()) {
+        while (now - shift < ENDS && !oracle.hasSeenEnough()) {
             step();
+        }
+        if (!settlesWithin(0)) {
+            new OnCall(this, story.faults).mend();
         }
         return oracle;
     }
 
+    /// Returns whether the history is over.
+    boolean settlesWithin(int seconds) {
+        long end = now + seconds;
+        while (!oracle.hasSeenEnough() && !isWell()) {
+            if (now >= end) {
+                return false;
+            }
+            step();
+        }
+        return true;
+    }
+
+    /// One steady leader that is ready, no other cluster, and no server that waits to start or to leave.
+    private boolean isWell() {
+        List<SimulatedServer> leaders = leaders();
+        if (leaders.size() != 1 || group.holdsAny()) {
+            return false;
+        }
+        SimulatedServer leader = leaders.getFirst();
+        if (now - leader.electedAt < STEADY
+                || leader.isEnding()
+                || launcherOf(leader).isFounding()) {
+            return false;
+        }
+        return cloud.servers.stream()
+                .filter(server -> !server.isEnding())
+                .allMatch(server -> server.disk.isRelatedTo(leader.disk)
+                        && !launcherOf(server).hasRefusedToStart());
+    }
+
     void step() {
         now += STEP;
-        long second = now - shift;
-        if (second < HEALS) {
-            story.happen(second);
-        } else if (second < HEALS + STEP) {
-            story.heal();
+        if (isHealed) {
+            group.refill();
+        } else if (now - shift < HEALS) {
+            story.happen(now - shift);
+        } else {
+            story.faults.heal();
+            isHealed = true;
         }
+        group.tick();
         cloud.tick(now);
-        processes();
-        topology();
+        launchers.forEach(SimulatedLauncher::tick);
+        gossip();
         raft.tick(ups, now);
         List.copyOf(launchers).forEach(SimulatedLauncher::poll);
-        topology();
+        gossip();
     }
 
-    /// Machines boot and die, killed launchers are started again.
-    private void processes() {
-        for (SimulatedLauncher launcher : launchers) {
-            SimulatedServer server = launcher.server;
-            boolean off = now >= server.dies;
-            if (launcher.isAlive() && off) {
-                launcher.kill(Long.MAX_VALUE);
-            } else if (!launcher.isAlive() && !off && now >= server.boots && now >= launcher.restartAt) {
-                launcher.start();
-            }
-        }
-    }
-
-    /// Gossip notices who can be reached.
-    private void topology() {
+    private void gossip() {
         if (!changed) {
             return;
         }
         changed = false;
         ups.clear();
         cloud.servers.stream().filter(server -> server.up).forEach(ups::add);
-        for (SimulatedServer server : ups) {
-            server.gossip.replaceAll((_, known) -> server.reaches(known.server()) ? known : known.failed(now));
-            for (SimulatedServer other : ups) {
-                if (server.reaches(other)) {
-                    server.gossip.put(
-                            other.name, new SimulatedServer.Known(other, other.disk.raftId, other.address, true, now));
-                }
-            }
-        }
+        SimulatedGossip.spread(ups, now);
     }
 
     /// Everybody sleeps for over an hour, in which EC2 forgets the terminated.

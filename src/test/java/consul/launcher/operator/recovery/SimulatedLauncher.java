@@ -1,27 +1,28 @@
 package consul.launcher.operator.recovery;
 
+import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.consul.AgentReport;
+import consul.launcher.config.Durations;
+import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentStatus;
-import consul.launcher.consul.ApiAnswer;
-import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
-import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.health.Health;
+import consul.launcher.health.Timed;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.task.Decision;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.slf4j.event.Level;
 
@@ -31,7 +32,6 @@ final class SimulatedLauncher {
 
     static final String STRAY = "a person's";
     private static final String PEERS = "raft/peers.json";
-    private static final List<String> EVENTS = List.of("was ordered by", "operator was killed", "restarting Consul");
 
     final SimulatedServer server;
     private final Weakness weakness;
@@ -40,12 +40,17 @@ final class SimulatedLauncher {
     private final InstantSource clock;
 
     private Optional<Run> run = Optional.empty();
-    long restartAt;
 
-    /// The plan that was decided last, and the one that a person ordered.
+    /// When ECS starts the next task.
+    private long restartAt;
+
+    private boolean hasRefusedToStart;
+
+    /// The plan that was decided last.
     private Optional<RecoveryPlan> plan = Optional.empty();
 
-    private String ordered = "";
+    /// The order that the operator has just taken.
+    private Order ordered = Order.NONE;
 
     SimulatedLauncher(SimulatedServer server, SimulatedHistory history) {
         this.server = server;
@@ -59,30 +64,58 @@ final class SimulatedLauncher {
         return run.isPresent();
     }
 
-    /// The container starts.
-    void start() {
+    /// The machine boots or dies, and ECS starts a task where none runs.
+    void tick() {
+        boolean isOff = history.now >= server.dies;
+        if (isAlive() && isOff) {
+            kill(0);
+        } else if (!isAlive() && !isOff && history.now >= Math.max(server.boots, restartAt)) {
+            start();
+        }
+    }
+
+    private void start() {
         Run started = new Run();
-        run = Optional.of(started);
         started.launcher.settle();
+        hasRefusedToStart = !started.gate.opens();
+        if (hasRefusedToStart) {
+            oracle.count(Event.REFUSED_START);
+            restartAt = history.now + ecsPause(history.random);
+            return;
+        }
+        run = Optional.of(started);
         started.launcher.beforeOperation = _ -> killOperatorByChance(started.launcher);
         startConsul();
     }
 
+    /// The seconds between two tasks of ECS on one instance.
+    static int ecsPause(SplittableRandom random) {
+        return random.nextInt(15, 61);
+    }
+
     /// A kill -9, which takes Consul along; or the end of the machine.
-    void kill(long restart) {
+    ///
+    /// @param pause the seconds until the next start
+    void kill(int pause) {
         run.ifPresent(killed -> killed.launcher.kill());
         run = Optional.empty();
-        restartAt = restart;
-        server.down(history.now);
+        restartAt = history.now + pause;
+        server.down();
         history.changed = true;
+    }
+
+    /// The server has left its cluster, and isn't started again.
+    void end() {
+        server.dies = history.now;
+        kill(0);
     }
 
     /// Most often while Consul is stopped, where a kill can do most harm.
     private void killOperatorByChance(InProcessLauncher launcher) {
-        if (history.killsOperators && launcher.hasOperator() && history.kills.nextInt(server.up ? 400 : 30) == 0) {
+        if (history.killsOperators() && launcher.hasOperator() && history.kills.nextInt(server.up ? 400 : 30) == 0) {
             launcher.killOperator();
             if (!server.up) {
-                oracle.killsWithConsulStopped++;
+                oracle.count(Event.KILL_WITH_CONSUL_STOPPED);
             }
         }
     }
@@ -91,8 +124,7 @@ final class SimulatedLauncher {
         SimulatedDisk disk = server.disk;
         String peers = disk.files.getOrDefault(PEERS, STRAY);
         if (!peers.equals(STRAY)) {
-            RecoveryPlan applied = plan.orElseThrow();
-            oracle.recovers(server, applied, !ordered.equals(applied.hash()), history.now);
+            oracle.recovers(server, plan.orElseThrow(), ordered, history.now);
             disk.ingest(config(peers));
             disk.files.remove(PEERS);
         }
@@ -121,69 +153,85 @@ final class SimulatedLauncher {
         if (!server.hasMetadata || run.isEmpty()) {
             return;
         }
+        if (weakness == Weakness.IDLE_WITH_NOTICE && server.hasNotice()) {
+            return;
+        }
         Run current = run.get();
-        current.launcher.poll(new AgentStatus(current.leader()));
+        current.poll();
         if (current.launcher.isInStep()) {
             return;
         }
-        ordered = "";
+        current.lines.endPoll().ifPresent(line -> oracle.report(Oracle.Kind.REPEATED_LOG, history.now, line));
+        ordered = Order.NONE;
         if (weakness == Weakness.EVERY_SURVIVOR_ACTS) {
             order();
         }
     }
 
-    /// A person applies what is advised.
+    // ---- what a person sees and does
+
+    boolean hasRefusedToStart() {
+        return hasRefusedToStart;
+    }
+
+    /// Whether it runs, and waits because its cluster is new.
+    boolean isFounding() {
+        return run.isPresent() && run.get().gate.isWaiting();
+    }
+
+    /// The line of the log that says why it waits.
+    Optional<String> foundingWarning() {
+        return isFounding() && server.knowsLeader(history.now)
+                ? run.flatMap(it -> it.foundingWarning)
+                : Optional.empty();
+    }
+
+    /// What `recovery status` shows.
+    Optional<Decision<RecoveryPlan>> reportedDecision() {
+        boolean hasDecided = report().filter(report -> !report.text().isEmpty()).isPresent();
+        return hasDecided ? run.flatMap(it -> it.decision) : Optional.empty();
+    }
+
+    /// `recovery apply --yes`.
     void order() {
-        run.ifPresent(it -> {
-            try {
-                Optional<String> planned = OutageReport.read(it.place).flatMap(OutageReport::plan);
-                if (planned.isPresent()) {
-                    it.place.write(RecoveryFiles.ORDER, planned.get());
-                }
-            } catch (IOException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        give(Duration.ZERO);
     }
 
-    private AgentReport report(SimulatedServer of) {
-        SimulatedDisk disk = of.disk;
-        int index = disk.log.size();
-        RaftStats raft = new RaftStats(
-                of.leader ? "Leader" : "Follower",
-                disk.lastTerm(),
-                index,
-                disk.commit,
-                disk.commit,
-                contact(of),
-                disk.config().slots());
-        return Scene.report(of.hasMetadata ? of.id : of.name, disk.raftId, of.address, raft, leader(of));
+    /// `recovery apply --yes --accept-loss`, with the value that the report names.
+    void orderAcceptingTheLoss() {
+        String loss = report().flatMap(OutageReport::excessLoss).orElse("0s");
+        Duration accepted = loss.equals("any")
+                ? RecoverySettings.ANY_LOSS
+                : Durations.parse(loss).orElseThrow();
+        give(weakness == Weakness.NO_LOSS_ACCEPTED ? Duration.ZERO : accepted);
     }
 
-    private Optional<Duration> contact(SimulatedServer of) {
-        return of.contact == SimulatedServer.NEVER
-                ? Optional.empty()
-                : Optional.of(Duration.ofSeconds(history.now - of.contact));
+    private void give(Duration acceptedLoss) {
+        Optional<Order> order = report().flatMap(OutageReport::plan).map(hash -> new Order(hash, acceptedLoss));
+        order.ifPresent(it -> server.disk.files.put(RecoveryFiles.ORDER, it.text()));
     }
 
-    private String leader(SimulatedServer of) {
-        return of.knowsLeader(history.now) ? of.leaderAddress : "";
-    }
-
-    private static <T> ApiAnswer<T> answer(SimulatedServer of, T value) {
-        return !of.up
-                ? new ApiAnswer.Unreachable<>("down", false)
-                : of.deniesAcl ? new ApiAnswer.Denied<>("operator = \"read\"") : new ApiAnswer.Ok<>(value);
+    private Optional<OutageReport> report() {
+        return run.flatMap(it -> io(() -> OutageReport.read(new RecoveryFiles(it.disk))));
     }
 
     /// What one launcher process works with.
     private final class Run implements InProcessLauncher.World {
         private final MemoryFiles disk = new SimulatedFiles();
-        private final RecoveryFiles place = new RecoveryFiles(disk);
-        private final InProcessLauncher launcher = new InProcessLauncher(history.settings, server.id, this);
-        private final Map<SimulatedServer, AgentReport> earlier = new HashMap<>();
-        private String lastLine = "";
+        private final SimulatedAgents agents = new SimulatedAgents(server, history);
+        private final SimulatedGate gate = new SimulatedGate(server, history, new RecoveryFiles(disk), agents);
+        private final InProcessLauncher launcher = new InProcessLauncher(history.settings, server.id, this, agents);
+        private final RepeatedLines lines = new RepeatedLines();
+        private Optional<String> foundingWarning = Optional.empty();
+        private Optional<Decision<RecoveryPlan>> decision = Optional.empty();
         private Ec2Round round = new Ec2Round(clock.instant(), Scene.instances(Map.of()), Scene.instances(Map.of()));
+
+        private void poll() {
+            var status = new AgentStatus(agents.leader());
+            lines.beginPoll(List.of(status.knownLeader(), server.gossip.alive(history.now), server.deniesAcl));
+            launcher.poll(status);
+            gate.poll();
+        }
 
         @Override
         public MemoryFiles disk() {
@@ -195,14 +243,20 @@ final class SimulatedLauncher {
             return clock.instant();
         }
 
-        /// No line may come twice in a row, unless it tells of a new event.
+        @Override
+        public Timed<Health.Instance> lifecycle() {
+            return server.hasNotice()
+                    ? new Timed<>(Health.Instance.TERMINATING, SimulatedEc2.time(server.noticedAt))
+                    : new Timed<>(Health.Instance.RUNNING, Instant.EPOCH);
+        }
+
         @Override
         public void log(Level level, String line) {
-            boolean isEvent = EVENTS.stream().anyMatch(line::contains);
-            if (line.equals(lastLine) && !isEvent) {
-                oracle.report(Oracle.Kind.REPEATED_LOG, history.now, line);
+            lines.add(line);
+            if (line.contains("may hold the data")) {
+                foundingWarning = Optional.of(line);
+                history.clusters.callsItsClusterNew(server);
             }
-            lastLine = line;
         }
 
         @Override
@@ -210,75 +264,19 @@ final class SimulatedLauncher {
             if (weakness == Weakness.ONE_LOOK && !server.up && plan.isPresent()) {
                 return new Decision.Do<>(plan.get());
             }
-            Decision<RecoveryPlan> decision = QuorumPolicy.decide(weakness.facts(facts));
-            if (decision instanceof Decision.Do(RecoveryPlan decided)) {
-                plan = Optional.of(decided);
+            Decision<RecoveryPlan> decided = QuorumPolicy.decide(weakness.facts(facts));
+            decision = Optional.of(decided);
+            if (decided instanceof Decision.Do(RecoveryPlan action)) {
+                plan = Optional.of(action);
             }
-            return decision;
-        }
-
-        // ---- agents
-
-        @Override
-        public ApiAnswer<String> leader() {
-            return server.up ? new ApiAnswer.Ok<>(SimulatedLauncher.this.leader(server)) : answer(server, "");
-        }
-
-        @Override
-        public ApiAnswer<List<Member>> members() {
-            List<Member> members = new ArrayList<>();
-            members.add(Scene.member(server.name, server.disk.raftId, server.address, Member.Status.ALIVE));
-            server.gossip.forEach((name, known) -> members.add(Scene.member(
-                    name,
-                    known.raftId(),
-                    known.address(),
-                    known.alive() ? Member.Status.ALIVE : Member.Status.FAILED)));
-            return answer(server, members);
-        }
-
-        @Override
-        public ApiAnswer<AgentReport> self() {
-            return answer(server, report(server));
-        }
-
-        /// Half of the catalogs can't be read. The others lag behind: they have the first instance of that name.
-        @Override
-        public Optional<String> registeredInstance(Member member) {
-            if (history.cloud.servers.indexOf(server) % 2 == 0) {
-                return Optional.empty();
-            }
-            return history.cloud.servers.stream()
-                    .filter(other -> other.hasMetadata && other.name.equals(member.name()))
-                    .map(other -> other.id)
-                    .findFirst();
-        }
-
-        @Override
-        public ApiAnswer<?> takeSnapshot() {
-            return answer(server, "");
-        }
-
-        /// Consul's HTTP port answers whether the own Consul runs or not.
-        @Override
-        public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
-            Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
-            for (SimulatedServer other : history.cloud.servers) {
-                String host = Member.host(other.address);
-                if (other != server && other.up && other.group == server.group && addresses.contains(host)) {
-                    answers.put(host, answer(other, report(other)));
-                    earlier.put(other, report(other));
-                } else if (weakness == Weakness.OLD_ANSWERS && earlier.containsKey(other) && !other.isGone()) {
-                    answers.put(host, new ApiAnswer.Ok<>(earlier.get(other)));
-                }
-            }
-            return answers;
+            return decided;
         }
 
         // ---- EC2
 
         @Override
         public DescribeInstancesResult tagged(Duration within) {
-            round = weakness.round(history.cloud.round(server, history.now), server);
+            round = weakness.round(history.cloud.round(server, history.now), server, history.now);
             return round.tagged();
         }
 
@@ -291,7 +289,7 @@ final class SimulatedLauncher {
 
         @Override
         public void pause() {
-            server.down(history.now);
+            server.down();
             history.changed = true;
             history.step();
         }
@@ -321,6 +319,9 @@ final class SimulatedLauncher {
 
         @Override
         public void write(String name, String text) throws IOException {
+            if (server.isFull && server.isStalled(history.now)) {
+                throw new IOException("no space for " + name);
+            }
             super.write(name, text);
             if (name.equals("launcher/peers.json") || name.equals("launcher/journal")) {
                 history.step();
@@ -356,7 +357,7 @@ final class SimulatedLauncher {
         @Override
         public void delete(String name) throws IOException {
             if (name.equals("launcher/order") && weakness != Weakness.EVERY_SURVIVOR_ACTS) {
-                ordered = texts.getOrDefault(name, "").strip();
+                ordered = Order.parse(texts.getOrDefault(name, "").strip());
             }
             super.delete(name);
         }

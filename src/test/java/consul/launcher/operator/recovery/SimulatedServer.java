@@ -3,22 +3,11 @@ package consul.launcher.operator.recovery;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// An instance, and the Consul server on it.
 final class SimulatedServer {
 
     static final long NEVER = Long.MIN_VALUE / 2;
-
-    /// What gossip knows of another server; kept when it can't be reached.
-    record Known(SimulatedServer server, String raftId, String address, boolean alive, long since) {
-
-        /// Since when it can't be reached is when that was noticed first.
-        Known failed(long now) {
-            return alive ? new Known(server, raftId, address, false, now) : this;
-        }
-    }
 
     private record Change(long at, State state) {}
 
@@ -57,8 +46,18 @@ final class SimulatedServer {
     int patience;
     /// For how many steps it gets no entries although it is in contact.
     int lags;
-    boolean sawPeers;
-    final Map<String, Known> gossip = new TreeMap<>();
+    /// Until when its disk takes no raft entry and no vote, while it answers every heartbeat.
+    long stalledUntil = NEVER;
+    /// Whether that disk is full, so that the launcher can't write either.
+    boolean isFull;
+    /// When it got a termination notice.
+    long noticedAt = NEVER;
+
+    SimulatedGossip gossip = new SimulatedGossip();
+    /// That of its last Consul process.
+    SimulatedGossip lastGossip = gossip;
+
+    SimulatedBootstrap bootstrap = new SimulatedBootstrap();
 
     SimulatedServer(String id, String address, SimulatedDisk disk, long now) {
         this.id = id;
@@ -77,6 +76,23 @@ final class SimulatedServer {
         return state == State.TERMINATED;
     }
 
+    boolean isEnding() {
+        return state == State.SHUTTING_DOWN || isGone();
+    }
+
+    boolean isStalled(long now) {
+        return now < stalledUntil;
+    }
+
+    boolean hasNotice() {
+        return noticedAt != NEVER;
+    }
+
+    /// Only a launcher acts on a termination notice.
+    boolean wantsToLeave() {
+        return hasNotice() && hasMetadata && up;
+    }
+
     /// What EC2 says, behind by `lag`; null-free: `UNKNOWN` where it doesn't list it.
     State seen(long now, long lag) {
         if (isGone() && now >= changes.getLast().at() + 3600) {
@@ -92,17 +108,24 @@ final class SimulatedServer {
     }
 
     boolean reaches(SimulatedServer other) {
-        return other != this && up && other.up && group == other.group;
+        return up && canAsk(other);
+    }
+
+    /// By HTTP, for which the own Consul needn't run.
+    boolean canAsk(SimulatedServer other) {
+        return other != this && other.up && group == other.group;
     }
 
     /// The process ends: by a stop, a kill, or with its machine.
-    void down(long now) {
+    void down() {
         up = false;
         leader = false;
         leaderAddress = "";
         contact = NEVER;
         heard = NEVER;
-        gossip.replaceAll((_, known) -> new Known(known.server(), known.raftId(), known.address(), false, now));
+        lastGossip = gossip;
+        gossip = new SimulatedGossip();
+        bootstrap = new SimulatedBootstrap();
     }
 
     boolean knowsLeader(long now) {

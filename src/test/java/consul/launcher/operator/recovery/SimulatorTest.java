@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.consul.RaftServer;
+import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.recovery.Oracle.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,42 +19,72 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class SimulatorTest {
 
-    /// Each takes some 10 ms of a processor, so a build plays a thousand. `-Dsimulator.histories=10000` finds more.
+    /// As many as a build has the time for. `-Dsimulator.histories=10000` finds more.
     private static final int HISTORIES = Integer.getInteger("simulator.histories", 1000);
 
+    /// Of a thousand histories at least so many have the event. That is about half of how many do.
+    private static final Map<Event, Integer> LEAST = Map.of(
+            Event.RECOVERY_BY_LAUNCHER, 140,
+            Event.RECOVERY_WITH_LOSS, 35,
+            Event.RECOVERY_AFTER_STALL, 15,
+            Event.RECOVERY_WITH_NOTICE, 20,
+            Event.RECOVERY_ABOVE_LIMIT, 30,
+            Event.RECOVERY_WITHOUT_LAUNCHER, 30,
+            Event.KILL_WITH_CONSUL_STOPPED, 40,
+            Event.FOUNDING, 90,
+            Event.REFUSED_START, 4);
+
+    /// Of a thousand histories at most so many have the gap. That is about twice as many as do.
+    private static final Map<Gap, Integer> MOST = Map.of(
+            Gap.SURVIVOR_RUNS, 35,
+            Gap.OUTGROWN, 35,
+            Gap.UNANSWERED, 20,
+            Gap.NO_LAUNCHER, 15,
+            Gap.JOINER_READY, 10,
+            Gap.DEAD_TOO_EARLY, 2);
+
     @Test
-    void findsNoWrongRecoveryInAThousandHistories() {
+    void findsNoViolationInAThousandHistoriesAndEndsEachWithALeaderOrAKnownGap() {
         List<Oracle> oracles = LongStream.range(0, HISTORIES)
                 .parallel()
-                .mapToObj(seed -> new SimulatedHistory(seed, Weakness.NONE).run())
+                .mapToObj(seed -> SimulatedHistory.byChance(seed, Weakness.NONE).run())
                 .toList();
+
         List<Violation> violations = oracles.stream()
                 .map(Oracle::violation)
                 .flatMap(Optional::stream)
                 .toList();
         assertEquals(List.of(), violations);
-        // They are not empty: there is much to do wrong in them.
-        assertAtLeast(HISTORIES / 7, oracles, oracle -> oracle.recoveries);
-        assertAtLeast(HISTORIES / 10, oracles, oracle -> oracle.byLauncher);
-        assertAtLeast(HISTORIES / 70, oracles, oracle -> oracle.withLoss);
-        assertAtLeast(HISTORIES / 70, oracles, oracle -> oracle.killsWithConsulStopped);
+        LEAST.forEach((event, least) -> {
+            long found = perThousand(oracles, oracle -> oracle.countOf(event) > 0);
+            assertTrue(found >= least, event + " in " + found + " of 1,000 histories");
+        });
+        for (Gap gap : Gap.values()) {
+            long found = perThousand(oracles, oracle -> oracle.gaps.contains(gap));
+            assertTrue(found <= MOST.getOrDefault(gap, 0), gap + " in " + found + " of 1,000 histories");
+        }
     }
 
-    private static void assertAtLeast(int least, List<Oracle> oracles, ToIntFunction<Oracle> count) {
-        int sum = oracles.stream().mapToInt(count).sum();
-        assertTrue(sum >= least, sum + " instead of " + least);
+    private static long perThousand(List<Oracle> oracles, Predicate<Oracle> condition) {
+        return oracles.stream().filter(condition).count() * 1000 / oracles.size();
     }
 
-    /// A gate counts only after it was seen to fail.
+    /// A gate counts only after it was seen to fail. The same history must be sound with the guard.
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void findsAWrongRecoveryWhereAGuardIsMissing(Weakness weakness) {
+    void findsAViolationWhereAGuardIsMissing(Weakness weakness) {
         Optional<Violation> found = LongStream.range(weakness.seed, weakness.seed + HISTORIES)
-                .mapToObj(seed -> new SimulatedHistory(seed, weakness).run().violation())
+                .mapToObj(
+                        seed -> SimulatedHistory.byChance(seed, weakness).run().violation())
                 .flatMap(Optional::stream)
-                .filter(violation -> violation.kind() != Oracle.Kind.REPEATED_LOG)
-                .findAny();
+                .filter(violation -> violation.kind() == weakness.shownBy)
+                .findFirst();
+
         assertTrue(found.isPresent(), weakness.name());
+        Oracle guarded =
+                SimulatedHistory.byChance(found.get().seed(), Weakness.NONE).run();
+        assertEquals(Optional.empty(), guarded.violation());
+        assertEquals(Set.of(), guarded.gaps);
     }
 
     @ParameterizedTest
@@ -59,32 +92,40 @@ class SimulatorTest {
     void endsEveryDrillWithAsManyVotersAsBefore(int size, int apart) {
         int recoveries = 0;
         for (long seed = 0; seed < 25; seed++) {
-            SimulatedHistory history = SimulatedHistory.drill(seed, size, apart);
+            SimulatedHistory history = drill(seed, size, apart);
             Oracle oracle = history.run();
             assertEquals(Optional.empty(), oracle.violation());
-            recoveries += oracle.byLauncher;
-            List<SimulatedServer> leaders = history.cloud.servers.stream()
-                    .filter(server -> server.leader)
-                    .toList();
-            assertEquals(1, leaders.size(), "leaders of seed " + seed);
-            assertEquals(
-                    size,
-                    leaders.getFirst().disk.config().slots().stream()
-                            .filter(RaftServer::voter)
-                            .count());
+            assertEquals(0, oracle.countOf(Event.STEP_OF_PERSON), "steps of a person for seed " + seed);
+            recoveries += oracle.countOf(Event.RECOVERY_BY_LAUNCHER);
+            SimulatedConfig config = history.leaders().getFirst().disk.config();
+            assertEquals(size, config.slots().stream().filter(RaftServer::voter).count());
         }
         // Of more than three, autopilot may remove the dead in time, while EC2 still shuts down the others.
         assertTrue(size == 3 ? recoveries == 25 : recoveries > 5 && recoveries <= 25, "recoveries: " + recoveries);
     }
 
+    /// A majority is terminated and replaced, and nothing else happens.
+    ///
+    /// @param apart how many seconds lie between the losses
+    private static SimulatedHistory drill(long seed, int size, int apart) {
+        SimulatedHistory history = SimulatedHistory.calm(seed, size, Weakness.NONE);
+        Story story = history.story;
+        for (int i = 0; i <= size / 2; i++) {
+            SimulatedServer server = history.cloud.servers.get(i);
+            story.at(60 + (long) i * apart, () -> story.faults.terminate(server));
+            story.at(100 + i * (10L + apart), story.faults::launchBlank);
+        }
+        return history;
+    }
+
     @Test
     void tellsTheSameHistoryFromTheSameSeed() {
         for (long seed = 0; seed < 25; seed++) {
-            Oracle one = new SimulatedHistory(seed, Weakness.NONE).run();
-            Oracle other = new SimulatedHistory(seed, Weakness.NONE).run();
-            assertEquals(one.acknowledged, other.acknowledged);
-            assertEquals(one.recoveries, other.recoveries);
-            assertEquals(one.lost, other.lost);
+            Oracle one = SimulatedHistory.byChance(seed, Weakness.NONE).run();
+            Oracle other = SimulatedHistory.byChance(seed, Weakness.NONE).run();
+            for (Event event : Event.values()) {
+                assertEquals(one.countOf(event), other.countOf(event), event + " of seed " + seed);
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles.DataState;
 import consul.launcher.datadir.RecoveryFiles.PeersFile;
@@ -10,55 +11,100 @@ import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.recovery.Oracle.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A launcher with one guard missing, made by lying to the real one: a simulator that finds nothing wrong with
 /// these proves nothing about the real one.
 enum Weakness {
     NONE,
     /// Whoever can't be reached counts as dead.
-    UNREACHABLE_IS_DEAD,
+    UNREACHABLE_IS_DEAD(Kind.FALSE_REASON, 42),
     /// Whoever is silent counts as blank.
-    SILENT_IS_BLANK,
+    SILENT_IS_BLANK(Kind.HOLDER_LEFT_OUT, 13),
     /// A leader of just now is no reason to wait.
-    HASTY(593),
+    HASTY(Kind.LEADER_SEEN, 2),
     /// The worst log wins.
-    WORST_LOG,
+    WORST_LOG(Kind.LIVING_ENTRY_LOST, 13),
     /// The own log is taken for complete now.
-    COMPLETE_NOW,
+    COMPLETE_NOW(Kind.LOSS_UNDERSTATED, 6),
     /// Any loss will do.
-    ANY_LOSS(453),
+    ANY_LOSS(Kind.LOSS_TOO_LARGE, 20),
     /// Stopped is dead.
-    STOPPED_IS_DEAD,
+    STOPPED_IS_DEAD(Kind.OLD_QUORUM_POSSIBLE, 21),
     /// One answer is enough.
-    ONE_ANSWER(921),
+    ONE_ANSWER(Kind.HOLDER_LEFT_OUT, 167),
     /// Every disk is one's own.
-    ANY_DISK(273),
+    ANY_DISK(Kind.FOREIGN_DISK, 35),
     /// Every peers.json is one's own.
-    ANY_PEERS_JSON(617),
+    ANY_PEERS_JSON(Kind.STRAY_OVERWRITTEN, 115),
     /// Several survivors: each of them applies the plan, not only the one that becomes the voter.
-    EVERY_SURVIVOR_ACTS,
+    EVERY_SURVIVOR_ACTS(Kind.NOT_THE_VOTER, 13),
     /// Several survivors: each takes its own log for the best.
-    OWN_LOG_FIRST,
+    OWN_LOG_FIRST(Kind.LIVING_ENTRY_LOST, 69),
     /// Several survivors: what a server answered earlier counts while it is silent.
-    OLD_ANSWERS,
+    OLD_ANSWERS(Kind.LIVING_ENTRY_LOST, 291),
     /// What was decided before Consul was stopped isn't decided again.
-    ONE_LOOK(361);
+    ONE_LOOK(Kind.HOLDER_LEFT_OUT, 430),
+    /// A follower that hears the leader's heartbeats takes its log for complete.
+    HEARTBEAT_IS_COMPLETE(Kind.LOSS_UNDERSTATED, 249),
+    /// A blank server keeps the lost servers that its gossip remembers.
+    REMEMBERS_THE_LOST(Kind.DATA_REPLACED, 27),
+    /// The founders of a cluster are ready at once.
+    READY_AT_ONCE(Kind.EMPTY_CLUSTER_READY, 122),
+    /// A survivor starts beside any leader.
+    STARTS_BESIDE_ANYBODY(Kind.DATA_REPLACED, 122),
+    /// Nothing keeps an empty cluster from replacing the data: [#REMEMBERS_THE_LOST] and [#STARTS_BESIDE_ANYBODY].
+    EMPTY_CLUSTER_UNHINDERED(Kind.DATA_REPLACED, 25),
+    /// A server with a termination notice recovers nothing.
+    IDLE_WITH_NOTICE(Kind.NO_PROGRESS, 33),
+    /// No order accepts a loss above the limit.
+    NO_LOSS_ACCEPTED(Kind.NO_PROGRESS, 20);
+
+    /// The violation that it leads to.
+    final @Nullable Kind shownBy;
 
     /// A history that is known to show it, which saves the time to look for one.
     final long seed;
 
-    Weakness(long seed) {
+    Weakness(Kind shownBy, long seed) {
+        this.shownBy = shownBy;
         this.seed = seed;
     }
 
     Weakness() {
-        this(0);
+        this.shownBy = null;
+        this.seed = 0;
+    }
+
+    boolean includes(Weakness other) {
+        boolean isPart = other == REMEMBERS_THE_LOST || other == STARTS_BESIDE_ANYBODY;
+        return this == other || (this == EMPTY_CLUSTER_UNHINDERED && isPart);
+    }
+
+    /// What the own agent says of its gossip pool.
+    List<Member> members(List<Member> members, SimulatedServer server) {
+        if (includes(REMEMBERS_THE_LOST) && server.disk.isBlank()) {
+            return members.stream().filter(Member::isLiveServer).toList();
+        }
+        return members;
+    }
+
+    /// What another agent says of itself.
+    AgentReport answer(AgentReport it, SimulatedServer asker, long now) {
+        if (this != HEARTBEAT_IS_COMPLETE || !it.raft().isLeader() || !asker.isStalled(now)) {
+            return it;
+        }
+        RaftStats log = it.raft();
+        int own = asker.disk.log.size();
+        return withRaft(
+                it, new RaftStats(log.state(), log.lastTerm(), own, own, own, log.lastContact(), log.configuration()));
     }
 
     /// What the launcher goes by instead of what the user wants.
@@ -69,24 +115,24 @@ enum Weakness {
     }
 
     /// What EC2 says.
-    Ec2Round round(Ec2Round round, SimulatedServer server) {
-        return new Ec2Round(round.at(), instances(round.byId(), server), instances(round.tagged(), server));
+    Ec2Round round(Ec2Round round, SimulatedServer server, long now) {
+        return new Ec2Round(round.at(), instances(round.byId(), server, now), instances(round.tagged(), server, now));
     }
 
-    private DescribeInstancesResult instances(DescribeInstancesResult result, SimulatedServer server) {
+    private DescribeInstancesResult instances(DescribeInstancesResult result, SimulatedServer server, long now) {
         return result instanceof Instances found
                 ? new Instances(found.all().stream()
-                        .map(it -> isDead(it, server) ? new Ec2Instance(it.id(), State.TERMINATED, it.address()) : it)
+                        .map(it ->
+                                isDead(it, server, now) ? new Ec2Instance(it.id(), State.TERMINATED, it.address()) : it)
                         .toList())
                 : result;
     }
 
-    private boolean isDead(Ec2Instance instance, SimulatedServer server) {
-        SimulatedServer.Known known = server.gossip.get(instance.id());
+    private boolean isDead(Ec2Instance instance, SimulatedServer server, long now) {
         return switch (this) {
             case STOPPED_IS_DEAD ->
                 Set.of(State.STOPPED, State.STOPPING, State.SHUTTING_DOWN).contains(instance.state());
-            case UNREACHABLE_IS_DEAD -> known != null && !known.alive();
+            case UNREACHABLE_IS_DEAD -> server.gossip.hasFailed(instance.id(), now);
             default -> false;
         };
     }
