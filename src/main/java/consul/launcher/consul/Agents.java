@@ -1,5 +1,6 @@
 package consul.launcher.consul;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -27,8 +28,8 @@ public interface Agents {
     /// The instance in a server's node metadata, as the own agent's copy of the catalog has it.
     Optional<String> registeredInstance(Member server);
 
-    /// Makes the own agent take a raft snapshot, which needs no leader.
-    ApiAnswer<?> takeSnapshot();
+    /// Makes the own agent take a raft snapshot, which needs no leader, and copies it into a file.
+    ApiAnswer<?> takeSnapshot(Path to);
 
     /// Asks other agents what they say of themselves, in parallel.
     ///

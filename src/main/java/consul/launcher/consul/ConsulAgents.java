@@ -1,5 +1,6 @@
 package consul.launcher.consul;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -50,8 +51,8 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     }
 
     @Override
-    public ApiAnswer<?> takeSnapshot() {
-        return own.takeLocalSnapshot();
+    public ApiAnswer<?> takeSnapshot(Path to) {
+        return own.takeLocalSnapshot(to);
     }
 
     @Override

@@ -260,9 +260,9 @@ public final class ConsulClient {
         return afterNodeCheck(() -> transport.upload(forSnapshot(put("/v1/snapshot")), from, progress));
     }
 
-    /// Makes this server take a raft snapshot of its own state, which needs no leader. The response is dropped.
-    public ApiAnswer<Path> takeLocalSnapshot() {
-        return transport.download(forSnapshot(get("/v1/snapshot?stale")), Path.of("/dev/null"), _ -> {});
+    /// Makes this server take a raft snapshot of its own state, which needs no leader, and copies it into a file.
+    public ApiAnswer<Path> takeLocalSnapshot(Path to) {
+        return transport.download(forSnapshot(get("/v1/snapshot?stale")), to, _ -> {});
     }
 
     /// A snapshot holds all tokens, so it needs a management token.

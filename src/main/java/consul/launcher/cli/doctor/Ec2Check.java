@@ -11,6 +11,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.join.DiagnosedSearch;
+import consul.launcher.operator.recovery.StoppedInstances;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -71,6 +72,7 @@ public final class Ec2Check {
                 case DescribeInstancesResult.Instances instances -> {
                     report.ok(TOPIC, "ec2:DescribeInstances is allowed at " + ec2.endpoint());
                     countRunning(tag.key() + "=" + tag.value(), instances);
+                    StoppedInstances.problem(instances).ifPresent(problem -> report.warning("tag", problem.line()));
                 }
             }
         } catch (IllegalArgumentException | AwsException e) {

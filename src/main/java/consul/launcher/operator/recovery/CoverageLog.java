@@ -1,9 +1,12 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.config.Log;
+import consul.launcher.config.Problem;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Logs each server that would block a quorum recovery once, and logs when none is left.
@@ -19,22 +22,32 @@ final class CoverageLog {
 
     private final Set<String> loggedUnidentified = new HashSet<>();
     private final Set<String> loggedSilent = new HashSet<>();
+    private String loggedStopped = "";
 
     CoverageLog(Log log) {
         this.log = log;
     }
 
     /// What the next operator must know, so that it repeats no line.
-    record Memory(Map<String, Integer> silences, CoverageGaps logged) {}
+    record Memory(Map<String, Integer> silences, CoverageGaps logged, String stopped) {}
 
     Memory memory() {
-        return new Memory(Map.copyOf(silences), new CoverageGaps(loggedUnidentified, loggedSilent));
+        return new Memory(Map.copyOf(silences), new CoverageGaps(loggedUnidentified, loggedSilent), loggedStopped);
     }
 
     void restore(Memory memory) {
         silences.putAll(memory.silences());
         loggedUnidentified.addAll(memory.logged().unidentified());
         loggedSilent.addAll(memory.logged().silent());
+        loggedStopped = memory.stopped();
+    }
+
+    void updateStopped(DescribeInstancesResult tagged) {
+        Optional<String> line = StoppedInstances.problem(tagged).map(Problem::line);
+        if (line.isPresent() && !line.get().equals(loggedStopped)) {
+            loggedStopped = line.get();
+            log.warn(loggedStopped);
+        }
     }
 
     void update(CoverageGaps gaps) {

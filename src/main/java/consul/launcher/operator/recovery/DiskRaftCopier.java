@@ -2,6 +2,8 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.config.DirectoryListing;
 import consul.launcher.config.FileErrors;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
 import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.HeldDirectory;
 import consul.launcher.datadir.NoFollow;
@@ -82,6 +84,19 @@ final class DiskRaftCopier implements RaftCopier {
             throw new IOException(files.data().resolve(copy) + ": " + FileErrors.describe(e), e);
         }
         previousPassBegan = began;
+    }
+
+    /// Consul must take its snapshot even if no copy can be kept, and a copy must not take the room of a recovery.
+    @Override
+    public ApiAnswer<?> keepSnapshot(Agents agents) {
+        try (HeldDirectory raft = files.openDirectory("raft")) {
+            if (files.data().toFile().getUsableSpace() > 4 * sizeOf(raft.path()) + WAL_SEGMENT) {
+                return new OutageSnapshot(files).take(agents);
+            }
+        } catch (IOException e) {
+            // The snapshot is taken below.
+        }
+        return agents.takeSnapshot(OutageSnapshot.NOWHERE);
     }
 
     @Override

@@ -46,7 +46,7 @@ final class OutageWatch {
         this.context = context;
         this.evidence = evidence;
         this.reporter = reporter;
-        this.checkpoint = new RaftCheckpoint(context.agents(), context.background());
+        this.checkpoint = new RaftCheckpoint(context);
         this.applier = new PlanApplier(context, evidence, reporter, verifier);
         this.need = need;
         this.confirmedAt =

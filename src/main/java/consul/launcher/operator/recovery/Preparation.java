@@ -63,7 +63,7 @@ record Preparation(
             return new Next.After(Durations.backoff(FIRST_FOUNDING_PAUSE, LONGEST_FOUNDING_PAUSE, earlierRuns));
         }
         if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
-            evidence.gather();
+            coverage.updateStopped(evidence.gather().ec2().tagged());
             return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));
         }
 

@@ -1,10 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 
 /// The raft snapshot that the own agent takes during one outage.
@@ -18,17 +16,14 @@ final class RaftCheckpoint {
 
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
-    private final Agents agents;
-    private final Executor background;
+    private final RecoveryContext context;
 
     private CompletableFuture<ApiAnswer<?>> attempt = CompletableFuture.completedFuture(
             new ApiAnswer.Unreachable<>("Consul has had no leader since its start", false));
     private int attempts;
 
-    /// @param background takes the snapshot, which needs a minute for some hundred megabytes
-    RaftCheckpoint(Agents agents, Executor background) {
-        this.agents = agents;
-        this.background = background;
+    RaftCheckpoint(RecoveryContext context) {
+        this.context = context;
     }
 
     /// Begins the snapshot, unless it is under way, is done, or has failed too often.
@@ -46,12 +41,13 @@ final class RaftCheckpoint {
         }
     }
 
+    /// In the background, since some hundred megabytes take a minute.
     private void begin() {
         var begun = new CompletableFuture<ApiAnswer<?>>();
         attempt = begun;
-        background.execute(() -> {
+        context.background().execute(() -> {
             try {
-                begun.complete(agents.takeSnapshot());
+                begun.complete(context.copier().keepSnapshot(context.agents()));
             } finally {
                 // Changes nothing after an answer.
                 begun.complete(new ApiAnswer.Unreachable<>("the request failed", true));

@@ -1,9 +1,11 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
-/// Copies the directory `raft` to another name in the data directory.
+/// Copies the raft state to other names in the data directory.
 interface RaftCopier {
 
     /// Makes the copy, or brings it up to date. Consul may be running.
@@ -15,6 +17,9 @@ interface RaftCopier {
     /// Checks that the disk has room for what Consul writes while it takes a plan in: a snapshot of its whole state,
     /// and a new log. It would die of a full disk halfway.
     void requireRoomForConsul() throws IOException;
+
+    /// Has the own agent take a snapshot, and keeps that as the [OutageSnapshot].
+    ApiAnswer<?> keepSnapshot(Agents agents);
 
     /// The last update, with Consul stopped. The copy's directories then get the owner and mode of the original's.
     void complete(String copy, BooleanSupplier isLate) throws IOException;

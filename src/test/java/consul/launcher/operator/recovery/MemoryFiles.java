@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
 import consul.launcher.datadir.DataFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,6 +92,11 @@ class MemoryFiles extends DataFiles implements RaftCopier {
     @Override
     public void update(String copy, BooleanSupplier isLate) throws IOException {
         write(copy, "");
+    }
+
+    @Override
+    public ApiAnswer<?> keepSnapshot(Agents agents) {
+        return agents.takeSnapshot(OutageSnapshot.NOWHERE);
     }
 
     @Override

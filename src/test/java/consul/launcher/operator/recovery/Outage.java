@@ -23,6 +23,7 @@ import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -277,7 +278,7 @@ class Outage implements InProcessLauncher.World, Agents {
     }
 
     @Override
-    public ApiAnswer<?> takeSnapshot() {
+    public ApiAnswer<?> takeSnapshot(Path to) {
         if (!maySnapshot) {
             return new ApiAnswer.Denied<>("acl = \"write\"");
         }

@@ -121,7 +121,7 @@ final class RecoveryFilesConsulIT {
         try (Running running = agent(place.data())) {
             awaitLeader(running);
             consul.run(ADDRESS, "kv", "put", "large", "@" + value).exits(0);
-            assertInstanceOf(ApiAnswer.Ok.class, agents().takeSnapshot());
+            assertInstanceOf(ApiAnswer.Ok.class, agents().takeSnapshot(OutageSnapshot.NOWHERE));
         }
         place.writePlan(HASH, peers);
 

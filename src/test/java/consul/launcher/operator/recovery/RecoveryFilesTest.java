@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.config.Log;
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.DataFiles;
@@ -98,6 +100,11 @@ final class RecoveryFilesTest {
         void apply(String peers) throws IOException {
             DiskRaftCopier disk = new DiskRaftCopier(this);
             RaftCopier stepped = new RaftCopier() {
+                @Override
+                public ApiAnswer<?> keepSnapshot(Agents agents) {
+                    return agents.takeSnapshot(OutageSnapshot.NOWHERE);
+                }
+
                 @Override
                 public void requireRoomForConsul() {}
 

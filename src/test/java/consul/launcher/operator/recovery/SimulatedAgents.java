@@ -6,6 +6,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.recovery.SimulatedGossip.Known;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,7 +65,7 @@ final class SimulatedAgents implements Agents {
     }
 
     @Override
-    public ApiAnswer<?> takeSnapshot() {
+    public ApiAnswer<?> takeSnapshot(Path to) {
         return answer(server, "");
     }
 

@@ -70,6 +70,17 @@ final class UntidyOutageTest {
     }
 
     @Test
+    void warnsOfAStoppedInstanceWithTheTagWhileThereIsALeader() {
+        InProcessLauncher launcher = it.calm(it.launcher());
+
+        it.fail("c");
+        it.instances.put(Scene.instance("c"), Ec2Instance.State.STOPPED);
+        it.poll(launcher, 60);
+
+        it.said.assertHas("would block a quorum recovery: " + Scene.instance("c"));
+    }
+
+    @Test
     void waitsForAConsulThatLoadsItsStateForMinutes() {
         it.starting = Duration.ofMinutes(5);
         it.lose();

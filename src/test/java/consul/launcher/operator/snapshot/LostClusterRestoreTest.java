@@ -173,7 +173,7 @@ final class LostClusterRestoreTest {
         }
 
         @Override
-        public ApiAnswer<?> takeSnapshot() {
+        public ApiAnswer<?> takeSnapshot(Path to) {
             throw new UnsupportedOperationException();
         }
 

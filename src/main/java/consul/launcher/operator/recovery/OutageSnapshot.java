@@ -1,0 +1,50 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.consul.Agents;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.datadir.DataFiles;
+import consul.launcher.datadir.HeldDirectory;
+import consul.launcher.datadir.NoFollow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/// The file `before-outage/state.snap`: this server's state at the beginning of the last outage. It outlives the log
+/// that the leader of an empty cluster replaces.
+record OutageSnapshot(DataFiles files) {
+
+    static final Path NOWHERE = Path.of("/dev/null");
+
+    /// Only this process's user may enter it, so Consul's user can put no link in the file's place.
+    private static final String DIRECTORY = "before-outage";
+
+    private static final String UNFINISHED = DIRECTORY + ".part";
+    private static final String NAME = "state.snap";
+
+    ApiAnswer<?> take(Agents agents) throws IOException {
+        files.delete(UNFINISHED);
+        try (HeldDirectory data = files.openDirectory("")) {
+            var onlyOwner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+            Path partial = Files.createDirectory(data.path().resolve(UNFINISHED), onlyOwner);
+            ApiAnswer<?> answer = download(agents, partial);
+            if (answer instanceof ApiAnswer.Ok) {
+                files.delete(DIRECTORY);
+                files.rename(UNFINISHED, DIRECTORY);
+            }
+            return answer;
+        } finally {
+            files.delete(UNFINISHED);
+        }
+    }
+
+    private static ApiAnswer<?> download(Agents agents, Path directory) throws IOException {
+        try (HeldDirectory held = HeldDirectory.open(directory)) {
+            Path file = Files.createFile(held.path().resolve(NAME));
+            if (NoFollow.uid(held.path().resolve(".")) != NoFollow.uid(file)) {
+                throw new IOException(DIRECTORY + " was replaced by a directory of another user");
+            }
+            return agents.takeSnapshot(file);
+        }
+    }
+}
