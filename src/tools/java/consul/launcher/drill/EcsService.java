@@ -159,7 +159,8 @@ final class EcsService implements AutoCloseable {
         healthyRevisions.remove(instance);
     }
 
-    private void forget(LocalAgent.Spec instance) {
+    /// Leaves an instance alone from now on, as one that is stopped or hangs.
+    void forget(LocalAgent.Spec instance) {
         Thread thread = Objects.requireNonNull(instances.remove(instance));
         thread.interrupt();
         stage.until("ECS to let go of " + instance.id(), () -> !thread.isAlive());

@@ -5,17 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import consul.launcher.testkit.RealConsul;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --faults | --scenario NAME…]
-/// [--check] [--defaults] [--without] [--times N]`.
+/// [--check] [--defaults] [--without] [--times N] [--seed N] [--mixed LAUNCHER]`.
 public final class Main {
 
     private static final int SIDE_BY_SIDE = 3;
@@ -27,6 +29,8 @@ public final class Main {
         boolean defaults = false;
         boolean check = false;
         boolean hooks = true;
+        long seed = 1;
+        Optional<Path> otherLauncher = Optional.empty();
         int times = 1;
         for (int i = 3; i < args.length; i++) {
             String argument = args[i];
@@ -52,6 +56,20 @@ public final class Main {
                     times = Integer.parseInt(value);
                     i++;
                 }
+                case "--seed" -> {
+                    if (!value.matches("[0-9]{1,18}")) {
+                        usage();
+                    }
+                    seed = Long.parseLong(value);
+                    i++;
+                }
+                case "--mixed" -> {
+                    if (!Files.isRegularFile(Path.of(value))) {
+                        usage();
+                    }
+                    otherLauncher = Optional.of(Path.of(value));
+                    i++;
+                }
                 default -> usage();
             }
         }
@@ -61,7 +79,8 @@ public final class Main {
         List<Run> runs = new ArrayList<>();
         for (Scenario scenario : chosen) {
             for (int repetition = 0; repetition < times; repetition++) {
-                runs.add(new Run(scenario, repetition, defaults || scenario.measuresWrites(), hooks));
+                boolean isSlow = defaults || scenario.measuresWrites();
+                runs.add(new Run(scenario, repetition, isSlow, hooks, seed + repetition, otherLauncher));
             }
         }
         Map<Run, String> results = playAll(runs, Path.of(args[0]), new RealConsul(Path.of(args[1])), Path.of(args[2]));
@@ -109,12 +128,17 @@ public final class Main {
                 "usage: bin/drill [--all | --secure | --faults | --scenario NAME…] [--check] [--defaults] [--without] [--times N]");
         System.err.println("  --all       the scenarios in which instances are lost or replaced");
         System.err.println("  --secure    those of them with ACLs and TLS");
-        System.err.println("  --faults    those in which the operator or the launcher fails, from recovery-kill on");
+        System.err.println(
+                "  --faults    those in which the operator or the launcher fails, from recovery-kill to backoff");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");
         System.err.println("  --times N   plays each scenario N times, 99 at most");
         System.err.println("  --revision REV  as the first option: with the launcher and the examples of that commit");
+        System.err.println(
+                "  --mixed REV     as the first option: every second server has the launcher of that commit;");
+        System.err.println("                  in the second run of --times the others have");
+        System.err.println("  --seed N    of the scenario history; each further run of --times takes the next one");
         System.err.println("scenarios:");
         for (Scenario scenario : Scenario.values()) {
             System.err.println(String.format("  %-18s %s", scenario.label(), scenario.what()));

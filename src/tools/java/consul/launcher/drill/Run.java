@@ -1,17 +1,22 @@
 package consul.launcher.drill;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// One run of a scenario.
 ///
 /// @param repetition 0 for the first run
 /// @param defaults whether Consul elects and the launcher confirms as slowly as they do by default
 /// @param hooks whether an autoscaling group that replaces servers has lifecycle hooks
-record Run(Scenario scenario, int repetition, boolean defaults, boolean hooks) {
+/// @param seed of a random history
+/// @param otherLauncher that of another revision, for every second server
+record Run(
+        Scenario scenario, int repetition, boolean defaults, boolean hooks, long seed, Optional<Path> otherLauncher) {
 
     /// With the shortest times, and with hooks.
     static Run quick(Scenario scenario) {
-        return new Run(scenario, 0, false, true);
+        return new Run(scenario, 0, false, true, 1, Optional.empty());
     }
 
     String label() {

@@ -77,7 +77,8 @@ enum Scenario {
     RESTORE_KILL("the operator is killed at each step of a restore"),
     RESTORE_HANG("the operator is frozen at each step of a restore"),
     RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
-    BACKOFF("an operator that keeps failing is restarted after longer and longer pauses");
+    BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
+    HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated");
 
     private final String what;
 
@@ -87,7 +88,7 @@ enum Scenario {
 
     /// Those of `--all`, in which instances are lost or replaced.
     static Set<Scenario> losses() {
-        return EnumSet.complementOf(EnumSet.copyOf(faults()));
+        return EnumSet.range(MINORITY, ECS_RESTORED);
     }
 
     /// Those of `--faults`, in which the operator or the launcher fails.
@@ -141,6 +142,10 @@ enum Scenario {
     }
 
     void play(Stage stage) {
+        if (this == HISTORY) {
+            new HistoryDrill(stage).play();
+            return;
+        }
         if (faults().contains(this)) {
             playFaults(stage);
             return;

@@ -4,12 +4,14 @@ import static consul.launcher.testkit.Unchecked.io;
 import static consul.launcher.testkit.Unchecked.read;
 
 import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The servers of one scenario, on addresses of its own, and what happened to them when.
@@ -36,6 +39,7 @@ final class Stage implements AutoCloseable {
 
     private static final String GROUP = "servers";
 
+    private final Run run;
     private final Scenario scenario;
     private final boolean defaults;
     private final boolean replaces;
@@ -60,6 +64,7 @@ final class Stage implements AutoCloseable {
     /// @param directory is created, and gets the agents' data and logs
     /// @param out for the timeline
     Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
+        this.run = run;
         this.scenario = run.scenario();
         this.defaults = run.defaults();
         this.replaces = scenario.isReplacement() || scenario == Scenario.LAST_COPY;
@@ -77,6 +82,10 @@ final class Stage implements AutoCloseable {
 
     String address(int number) {
         return subnet + number;
+    }
+
+    long seed() {
+        return run.seed();
     }
 
     LocalCluster cluster() {
@@ -217,6 +226,10 @@ final class Stage implements AutoCloseable {
                             "id=" + spec.id() + ",address=" + spec.address()
                                     + ",tag:Role=consul,tag:aws:autoscaling:groupName=" + GROUP);
         }
+        if ((number + run.repetition()) % 2 == 0 && run.otherLauncher().isPresent()) {
+            cluster.useLauncher(spec, run.otherLauncher().get());
+            note(spec.id() + " gets the other revision");
+        }
         LocalAgent agent = start(spec);
         servers.add(agent);
         note("launched " + agent);
@@ -329,6 +342,17 @@ final class Stage implements AutoCloseable {
         note((frozen ? "cut off " : "connected again ") + agent);
     }
 
+    /// Fills or frees the disk for Consul. A limit on the size of its files stands for that, since it needs no root.
+    void fillDisk(LocalAgent agent, boolean full) {
+        String limit = full ? "--fsize=1:" : "--fsize=unlimited:";
+        for (ProcessHandle consul : agent.processes("consul")) {
+            Running.Finished said =
+                    Command.of("prlimit", "--pid", consul.pid(), limit).run();
+            require(said.exitCode() == 0 || !consul.isAlive(), "prlimit works: " + said);
+        }
+        note("the disk of " + agent + (full ? " is full" : " has room again"));
+    }
+
     /// The length of a fault, not a wait for something.
     void letPass(Duration time) {
         note("nobody acts for " + time.toSeconds() + " s");
@@ -363,14 +387,14 @@ final class Stage implements AutoCloseable {
     /// Waits until that is so in the log of each server: the leader's own answer comes before the others have it, and a
     /// leader that dies then takes it along.
     void awaitVoters(LocalAgent by, int count) {
-        until(
-                count + " living voters",
-                () -> servers.stream().allMatch(agent -> voters(agent) == count)
-                        && servers.stream()
-                                .map(agent -> agent.spec().address() + ":8300")
-                                .toList()
-                                .containsAll(by.peers()));
+        until(count + " living voters", () -> areVoters(by, count));
         note(count + " voters, all alive: " + by.peers());
+    }
+
+    boolean areVoters(LocalAgent by, int count) {
+        List<String> living =
+                servers.stream().map(agent -> agent.spec().address() + ":8300").toList();
+        return servers.stream().allMatch(agent -> voters(agent) == count) && living.containsAll(by.peers());
     }
 
     private static int voters(LocalAgent agent) {
@@ -402,11 +426,16 @@ final class Stage implements AutoCloseable {
 
     /// How often a plan was applied, by any server.
     long applied() {
+        return audit().split("applying plan", -1).length - 1L;
+    }
+
+    /// The audit logs of all instances, one after the other.
+    String audit() {
         return cluster.agents().stream()
                 .map(agent -> launcherFile(agent, "audit.log"))
                 .distinct()
-                .mapToLong(file -> read(file).split("applying plan", -1).length - 1L)
-                .sum();
+                .map(Unchecked::read)
+                .collect(Collectors.joining());
     }
 
     Path launcherFile(LocalAgent agent, String name) {
@@ -415,10 +444,14 @@ final class Stage implements AutoCloseable {
 
     /// Counts the acknowledged writes that are gone.
     int lost() {
-        int lost = LocalCluster.value(() -> "an answer", () -> writes.lost(servers.getFirst()))
-                .size();
+        return lostWrites().size();
+    }
+
+    /// When the writes were acknowledged that are gone.
+    List<Instant> lostWrites() {
+        List<Instant> lost = LocalCluster.value(() -> "an answer", () -> writes.lost(servers.getFirst()));
         figure("writes acknowledged", writes.acknowledged());
-        figure("writes lost", lost);
+        figure("writes lost", lost.size());
         return lost;
     }
 

@@ -1,8 +1,9 @@
 package consul.launcher.drill;
 
-import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,10 +42,9 @@ record UntidyDrill(Stage stage) {
         acceptLoss(survivor);
     }
 
-    /// A limit on the size of Consul's files stands for the full disk, since it needs no root.
     private void fullDisk() {
         LocalAgent survivor = stage.follower();
-        limitFiles(survivor, "1");
+        stage.fillDisk(survivor, true);
         Instant full = Instant.now();
         stage.letPass(Duration.ofSeconds(40));
         String answer = stage.cluster().ask(survivor, "ready").stdout();
@@ -53,21 +53,12 @@ record UntidyDrill(Stage stage) {
         stage.endWrites();
         Duration unstored = Duration.between(full, Instant.now());
         Scenario.loseOthers(stage, survivor);
-        limitFiles(survivor, "unlimited");
+        stage.fillDisk(survivor, false);
         Duration bound = Duration.ofSeconds(statedLoss(survivor));
         stage.figure("writes that it didn't store", unstored);
         stage.figure("stated loss", bound);
         Stage.require(bound.compareTo(unstored) >= 0, "the stated loss is true");
         acceptLoss(survivor);
-    }
-
-    private void limitFiles(LocalAgent agent, String bytes) {
-        for (ProcessHandle consul : agent.processes("consul")) {
-            Command.of("prlimit", "--pid", consul.pid(), "--fsize=" + bytes + ":")
-                    .run()
-                    .exits(0);
-        }
-        stage.note("files of " + agent + " may have this size: " + bytes);
     }
 
     private static int statedLoss(LocalAgent survivor) {
@@ -126,6 +117,9 @@ record UntidyDrill(Stage stage) {
         stage.letPass(Duration.ofSeconds(35));
         stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
         stage.awaitLog(survivor, "EC2 says that");
+        Path kept = survivor.data().resolve("before-outage/state.snap");
+        stage.until("its snapshot", () -> Files.exists(kept));
+        stage.cluster().consul().command("snapshot", "inspect", kept).run().exits(0);
         stage.lose(survivor, "stop");
         List<LocalAgent> founders = List.of(stage.launch(), stage.launch(), stage.launch());
         stage.letPass(Duration.ofSeconds(60));

@@ -4,14 +4,14 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes keys by way of each server in turn, and remembers which were acknowledged. Several threads and a short
@@ -23,7 +23,7 @@ final class Writes implements AutoCloseable {
 
     private volatile List<LocalAgent> servers;
     private final Consumer<String> timeline;
-    private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
+    private final Map<Integer, Instant> acknowledged = new ConcurrentHashMap<>();
     private final Set<LocalAgent.Spec> excluded = ConcurrentHashMap.newKeySet();
     private final AtomicInteger next = new AtomicInteger();
     private final List<Thread> threads;
@@ -52,7 +52,7 @@ final class Writes implements AutoCloseable {
                 if (!now.isEmpty()
                         && now.get(number % now.size()).put("/v1/kv/drill/" + number, "value", TIMEOUT_MILLIS)
                                 == HttpURLConnection.HTTP_OK) {
-                    acknowledged.add(number);
+                    acknowledged.put(number, Instant.now());
                     acknowledge();
                 }
                 // The pace of the load, not a wait for something.
@@ -116,14 +116,16 @@ final class Writes implements AutoCloseable {
         return acknowledged.size();
     }
 
-    /// The acknowledged ones that the cluster doesn't have; empty as long as it doesn't answer. Stops writing first,
-    /// and reads consistently: by default a leader that was cut off may answer from its past.
-    Optional<Set<Integer>> lost(LocalAgent server) {
+    /// When those were acknowledged that the cluster doesn't have; empty as long as it doesn't answer. Stops writing
+    /// first, and reads consistently: by default a leader that was cut off may answer from its past.
+    Optional<List<Instant>> lost(LocalAgent server) {
         close();
         return server.get("/v1/kv/drill/?keys&consistent")
-                .map(keys -> acknowledged.stream()
+                .map(keys -> acknowledged.keySet().stream()
                         .filter(number -> !keys.contains("\"drill/" + number + "\""))
-                        .collect(Collectors.toSet()));
+                        .map(acknowledged::get)
+                        .sorted()
+                        .toList());
     }
 
     @Override

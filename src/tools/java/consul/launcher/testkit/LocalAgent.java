@@ -164,6 +164,14 @@ public final class LocalAgent {
         }
     }
 
+    /// Its JVM with this command: `run` for the launcher, `operate` for the operator.
+    public Optional<ProcessHandle> jvm(String command) {
+        return processes("java").stream()
+                .filter(jvm ->
+                        List.of(jvm.info().arguments().orElse(new String[0])).contains(command))
+                .findFirst();
+    }
+
     /// How another node is doing in this agent's eyes, `alive` for example.
     public Optional<String> statusOf(String node) {
         return members().stream()

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +53,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<String> join;
     private final Ec2Mock ec2;
     private final List<LocalAgent> agents = new ArrayList<>();
+    private final Map<LocalAgent.Spec, Path> otherLaunchers = new ConcurrentHashMap<>();
     private final String mark = UUID.randomUUID().toString();
     private boolean closed;
     private volatile String token = "";
@@ -103,6 +105,15 @@ public final class LocalCluster implements AutoCloseable {
     /// The program `consul-launcher`.
     public Path launcher() {
         return launcher;
+    }
+
+    /// Gives an instance another `consul-launcher`, such as that of an earlier release.
+    public void useLauncher(LocalAgent.Spec spec, Path other) {
+        otherLaunchers.put(spec, other.toAbsolutePath());
+    }
+
+    private Path launcherOf(LocalAgent.Spec spec) {
+        return otherLaunchers.getOrDefault(spec, launcher);
     }
 
     public RealConsul consul() {
@@ -205,7 +216,8 @@ public final class LocalCluster implements AutoCloseable {
         for (String directory : List.of("CONSUL_DATA_DIR", "CONSUL_CONFIG_DIR")) {
             io(() -> Files.createDirectories(Path.of(environment.get(directory))));
         }
-        List<Object> program = entrypoint == Entrypoint.LAUNCHER ? List.of(launcher, "run") : List.of("sh", SCRIPT);
+        List<Object> program =
+                entrypoint == Entrypoint.LAUNCHER ? List.of(launcherOf(spec), "run") : List.of("sh", SCRIPT);
         // Under nohup, or in the background, it would ignore some signals.
         Running process = Command.of("env", "--default-signal", program, "agent", arguments)
                 .without("")
@@ -223,7 +235,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /// What `consul-launcher` says when it is called in the agent's place, with `plan agent` for example.
     public Running.Finished ask(LocalAgent agent, String... arguments) {
-        return Command.of(launcher, arguments)
+        return Command.of(launcherOf(agent.spec()), arguments)
                 .without("")
                 .with(agent.environment())
                 .run();
@@ -234,7 +246,7 @@ public final class LocalCluster implements AutoCloseable {
         return Command.of("sh", "-c", line)
                 .without("")
                 .with(agent.environment())
-                .before(launcher.resolveSibling(""))
+                .before(launcherOf(agent.spec()).resolveSibling(""))
                 .run();
     }
 
@@ -267,7 +279,7 @@ public final class LocalCluster implements AutoCloseable {
                         File.pathSeparator,
                         consul.binary().resolveSibling("").toString(),
                         System.getenv("PATH"),
-                        launcher.resolveSibling("").toString()));
+                        launcherOf(spec).resolveSibling("").toString()));
         environment.put("HOME", directory.toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("LANG", "C.UTF-8");
