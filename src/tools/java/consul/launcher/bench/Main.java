@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class Main {
 
     private static final List<String> PARTS =
-            List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet");
+            List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet", "state");
 
     /// Each round of `join` takes a minute.
     private static final int MAX_JOIN_ROUNDS = 5;
@@ -54,6 +54,7 @@ public final class Main {
             System.err.println("  join     until a client that starts before its servers can write; five minutes");
             System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
             System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
+            System.err.println("  state    snapshot, restore, catch-up and recovery with 60 and 600 MB; ten minutes");
             System.err.println("  metadata the same as start");
             System.exit(64);
         }
@@ -67,6 +68,7 @@ public final class Main {
                 case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
                 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
                 case "fleet" -> new Fleet(launcher, consul, directory).measure();
+                case "state" -> new LargeState(launcher, consul, directory).measure();
                 default -> "What the layers weigh in a registry:\n\n```\n" + System.getenv("BENCH_IMAGE") + "\n```\n";
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";

@@ -6,7 +6,6 @@ import consul.launcher.testkit.LocalAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /// What a living process has used, from `/proc`.
@@ -17,20 +16,16 @@ record ProcessUse(Path directory) {
 
     /// The JVM of an agent's launcher.
     static ProcessUse ofLauncher(LocalAgent agent) {
-        return jvm(agent, "run").orElseThrow();
+        return of(agent.jvm("run").orElseThrow());
     }
 
     /// Empty while the agent has no operator.
     static Optional<ProcessUse> ofOperator(LocalAgent agent) {
-        return jvm(agent, "operate");
+        return agent.jvm("operate").map(ProcessUse::of);
     }
 
-    private static Optional<ProcessUse> jvm(LocalAgent agent, String command) {
-        return agent.processes("java").stream()
-                .filter(jvm ->
-                        List.of(jvm.info().arguments().orElse(new String[0])).contains(command))
-                .map(jvm -> new ProcessUse(Path.of("/proc", Long.toString(jvm.pid()))))
-                .findFirst();
+    static ProcessUse of(ProcessHandle process) {
+        return new ProcessUse(Path.of("/proc", Long.toString(process.pid())));
     }
 
     double residentMegabytes() throws IOException {
