@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A random history: a seed picks faults and their times, while ECS replaces tasks and an application writes through
-/// a client. Then the faults end, and a person applies what plan waits for one. The seed fixes the steps, not the
+/// a client. Then the faults end, and a person does what the launchers advise. The seed fixes the steps, not the
 /// timing of the processes.
 final class HistoryDrill {
 
@@ -26,6 +28,8 @@ final class HistoryDrill {
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(70);
 
     private static final int LOOKS = 6;
+
+    private static final Pattern OUTDATED = Pattern.compile("Next: terminate (i-\\w+)");
 
     private final Stage stage;
     private final Random random;
@@ -45,8 +49,9 @@ final class HistoryDrill {
                 EcsService clients = new EcsService(stage, LocalAgent.Role.CLIENT)) {
             form(servers, clients);
             Instant calm = Instant.now();
-            strike(new HistoryFaults(stage, servers));
-            mend();
+            HistoryFaults faults = new HistoryFaults(stage, servers);
+            strike(faults);
+            mend(faults);
             Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again");
             new LossOracle(stage, LIMIT_OF_LOSS).judge(calm);
             stage.figure(
@@ -83,13 +88,13 @@ final class HistoryDrill {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private void mend() {
+    private void mend(HistoryFaults hands) {
         for (int look = 0; look < LOOKS; look++) {
             if (becomesOneCluster()) {
                 stage.note("one cluster of 3 ready voters");
                 return;
             }
-            stage.servers().forEach(this::applyWaitingPlan);
+            followAdvice(hands);
         }
         throw new AssertionError("no cluster of 3 ready voters, long after the last fault");
     }
@@ -113,12 +118,22 @@ final class HistoryDrill {
                 && stage.areVoters(servers.getFirst(), 3);
     }
 
-    private void applyWaitingPlan(LocalAgent server) {
-        String plan = stage.cluster().ask(server, "recovery", "plan").stdout();
-        if (plan.contains("By the launcher itself: no")) {
-            steps.add("a person applies a plan");
-            Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
-            stage.note("a person applies the plan on " + server + ", with exit code " + said.exitCode());
+    /// Takes the first step that a launcher names.
+    private void followAdvice(HistoryFaults hands) {
+        for (LocalAgent server : stage.servers()) {
+            Running.Finished plan = stage.cluster().ask(server, "recovery", "plan");
+            if (plan.stdout().contains("By the launcher itself: no")) {
+                steps.add("a person applies a plan");
+                Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
+                stage.note("a person applies the plan on " + server + ", with exit code " + said.exitCode());
+                return;
+            }
+            Matcher outdated = OUTDATED.matcher(plan.stdout() + plan.stderr());
+            if (outdated.find()) {
+                steps.add("a person terminates an outdated voter");
+                hands.terminate(outdated.group(1));
+                return;
+            }
         }
     }
 }

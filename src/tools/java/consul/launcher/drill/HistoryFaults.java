@@ -76,6 +76,12 @@ final class HistoryFaults {
         return step;
     }
 
+    /// Has the group replace an instance.
+    void terminate(String id) {
+        LocalAgent server = stage.cluster().agent(id);
+        replace(places.indexOf(server.spec()), () -> stage.lose(current(server), "terminate"));
+    }
+
     void end() {
         remedies.forEach(Runnable::run);
         remedies.clear();
