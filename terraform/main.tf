@@ -11,8 +11,8 @@ locals {
 
   agents = toset(["server", "client"])
 
-  # Limits, health checks, volumes and timeouts have one source: the documented task definitions.
-  example_tasks      = { for agent in local.agents : agent => jsondecode(file("${path.module}/../docs/examples/${agent}-task.json")) }
+  # Limits, health checks, volumes and timeouts are those of the documented task definitions, of which these are copies.
+  example_tasks      = { for agent in local.agents : agent => jsondecode(file("${path.module}/tasks/${agent}-task.json")) }
   example_containers = { for agent, task in local.example_tasks : agent => one(task.containerDefinitions) }
 
   command = {

@@ -28,7 +28,6 @@ final class Workspace {
     Workspace(Path root) {
         this.root = root;
         copy(Path.of("terraform"));
-        copy(Path.of("docs/examples"));
     }
 
     private void copy(Path directory) {
