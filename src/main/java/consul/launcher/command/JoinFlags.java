@@ -26,7 +26,7 @@ record JoinFlags(
             return List.of();
         }
         AgentSettings.Tag tag = agent.variables().tag().get();
-        warnOfWildcards(tag);
+        noteWildcards(tag);
         warnOfTaskAddress();
         boolean isIpv6 = advertised.contains(":") && !advertised.contains("{{");
         String search = JoinString.of(tag, isIpv6 ? "public_v6" : "private_v4");
@@ -70,11 +70,10 @@ record JoinFlags(
         return isSet ? List.of("-retry-join by CONSUL_RETRY_JOIN not passed") : List.of();
     }
 
-    private void warnOfWildcards(AgentSettings.Tag tag) {
-        if (tag.value().contains("*") || tag.value().contains("?")) {
-            diagnostics.warn(
-                    "* and ? in TAG_VALUE are no wildcards, so only instances with exactly that value are joined: for a"
-                            + " pattern, add a provider=aws string to " + AgentSettings.RETRY_JOIN);
+    private void noteWildcards(AgentSettings.Tag tag) {
+        if (tag.isPattern()) {
+            diagnostics.note(
+                    "TAG_VALUE is a pattern: every instance that it matches counts as a server of this cluster");
         }
     }
 

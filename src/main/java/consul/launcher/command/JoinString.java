@@ -42,12 +42,11 @@ final class JoinString {
         return new JoinString(values);
     }
 
-    /// The string that finds exactly the instances with a tag. It spells out go-discover's defaults, since current
+    /// The string that finds the instances with a tag. It spells out go-discover's defaults, since current
     /// Consul logs them as "not supported" when they are left out.
     static String of(AgentSettings.Tag tag, String addressType) {
-        String literal = tag.value().replaceAll("[*?\\\\]", "\\\\$0");
-        return "provider=aws tag_key=" + quoted(tag.key()) + " tag_value=" + quoted(literal) + " service=ec2 addr_type="
-                + addressType;
+        return "provider=aws tag_key=" + quoted(tag.key()) + " tag_value=" + quoted(tag.filter())
+                + " service=ec2 addr_type=" + addressType;
     }
 
     /// Whether it searches EC2 instances, and not ECS tasks or another cloud.
@@ -62,7 +61,8 @@ final class JoinString {
         if (key.isEmpty() || !LITERAL.matcher(value).matches()) {
             return Optional.empty();
         }
-        return Optional.of(new AgentSettings.Tag(key, unescaped(value)));
+        var asWritten = new AgentSettings.Tag(key, value);
+        return Optional.of(asWritten.isPattern() ? asWritten : new AgentSettings.Tag(key, unescaped(value)));
     }
 
     Optional<String> region() {

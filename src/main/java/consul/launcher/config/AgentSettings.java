@@ -41,7 +41,18 @@ public record AgentSettings(
     public static final String REGION = Variables.AWS_REGION.name();
 
     /// The EC2 tag that the cluster's instances share.
-    public record Tag(String key, String value) {}
+    public record Tag(String key, String value) {
+
+        /// Whether the value has `*` or `?`. It is then written as EC2's filters are, where a backslash escapes.
+        public boolean isPattern() {
+            return value.contains("*") || value.contains("?");
+        }
+
+        /// The value for an EC2 filter.
+        public String filter() {
+            return isPattern() ? value : value.replace("\\", "\\\\");
+        }
+    }
 
     /// A problem with one variable. It is ignored where the variable has no effect.
     ///

@@ -182,12 +182,12 @@ final class AdoptionPlanTest {
     }
 
     @Test
-    void escapesWildcardsInTheTagForConsul() {
+    void passesAPatternInTheTagToConsul() {
         launcher.variables.putAll(Map.of("TAG_KEY", "Role", "TAG_VALUE", "prod*"));
 
         plan("agent");
 
-        launcher.out.assertHas("tag_value=\"prod\\\\*\"");
+        launcher.out.assertHas("tag_value=prod* ");
     }
 
     @Test

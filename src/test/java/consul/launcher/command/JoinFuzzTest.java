@@ -28,7 +28,7 @@ final class JoinFuzzTest {
             var _ = SecretMasker.words(List.of(text));
             var _ = new Environment(Map.of("CONSUL_RETRY_JOIN", text)).read(Variables.CONSUL_RETRY_JOIN);
 
-            AgentSettings.Tag tag = new AgentSettings.Tag("Role", "a" + text + "z");
+            AgentSettings.Tag tag = new AgentSettings.Tag("Role", "a" + text.replaceAll("[*?]", "") + "z");
             assertEquals(
                     Optional.of(tag),
                     JoinString.parse(JoinString.of(tag, "private_v4")).tag());

@@ -59,13 +59,10 @@ public final class Ec2Client implements Ec2InstanceLookup {
         if (tag.isEmpty()) {
             return AwsFailure.incomplete("no tag is configured");
         }
-        // In a filter `*` and `?` are wildcards.
-        String literal =
-                tag.get().value().replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?");
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("MaxResults", Integer.toString(PAGE_SIZE));
         parameters.put("Filter.1.Name", "tag:" + tag.get().key());
-        parameters.put("Filter.1.Value.1", literal);
+        parameters.put("Filter.1.Value.1", tag.get().filter());
         try {
             return new DescribeInstancesResult.Instances(allPages(parameters, new Budget(within)));
         } catch (AwsException e) {

@@ -110,8 +110,8 @@ final class Ec2ClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a b&c=ü, a+b%26c%3D%C3%BC", "a*b?c\\, a%5C*b%5C%3Fc%5C%5C"})
-    void describesInstancesByTheExactValueOfATag(String value, String encoded) {
+    @CsvSource({"a b&c=ü, a+b%26c%3D%C3%BC", "a\\b, a%5C%5Cb", "a*b\\?, a*b%5C%3F"})
+    void describesInstancesByTheValueOrPatternOfATag(String value, String encoded) {
         ec2.answers(page(""));
 
         assertEquals(List.of(), ids(ec2.client("consul:role", value).tagged(LONG)));
