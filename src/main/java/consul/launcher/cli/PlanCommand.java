@@ -9,10 +9,12 @@ import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
 import consul.launcher.launch.LaunchPlan;
 import consul.launcher.launch.LaunchPlanner;
+import consul.launcher.launch.LaunchProblem;
 import consul.launcher.launch.LauncherContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /// `plan ARGS… [--json]`: prints what `run` would do, with secrets masked, and changes nothing.
 record PlanCommand(LauncherContext context) {
@@ -29,12 +31,12 @@ record PlanCommand(LauncherContext context) {
             return new HelpCommand(context).run(List.of("plan"));
         }
         if (!words.isEmpty() && List.of(JSON, SHORT_JSON).contains(words.getFirst())) {
-            return context.print(json(plan(words.subList(1, words.size()))));
+            return show(words.subList(1, words.size()), PlanCommand::json);
         }
         if (!words.isEmpty() && endsWithJsonOption(words)) {
-            return context.print(json(plan(words.subList(0, words.size() - 1))));
+            return show(words.subList(0, words.size() - 1), PlanCommand::json);
         }
-        return context.print(text(plan(words)));
+        return show(words, PlanCommand::text);
     }
 
     /// With one dash the last word may be another program's option, or a flag's value. No agent has such a flag.
@@ -46,9 +48,13 @@ record PlanCommand(LauncherContext context) {
         return command.startsAgent() && ExplicitSettings.of(command.flags()).has(SHORT_JSON);
     }
 
-    /// Problems end this command with the same lines and exit code as `run`.
-    private LaunchPlan plan(List<String> arguments) {
-        return new LaunchPlanner(context).plan(arguments).orThrow();
+    /// Problems end this command with the same lines and exit code as `run`. So does a wrong value with which the agent
+    /// would start, since `plan` is the gate before a deployment.
+    private int show(List<String> arguments, Function<LaunchPlan, String> format) {
+        LaunchPlan plan = new LaunchPlanner(context).plan(arguments).orThrow();
+        int exitCode = context.print(format.apply(plan));
+        plan.faults().forEach(fault -> context.log().error(fault.line()));
+        return plan.faults().isEmpty() ? exitCode : LaunchProblem.Kind.SETTINGS.exitCode();
     }
 
     private static String text(LaunchPlan plan) {
