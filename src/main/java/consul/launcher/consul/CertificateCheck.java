@@ -2,17 +2,11 @@ package consul.launcher.consul;
 
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Docs;
+import consul.launcher.config.PemBlock;
 import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings.Secret;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.cert.CertPathBuilder;
-import java.security.cert.CertStore;
 import java.security.cert.CertificateException;
-import java.security.cert.CollectionCertStoreParameters;
-import java.security.cert.PKIXBuilderParameters;
-import java.security.cert.TrustAnchor;
-import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,16 +14,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Date;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /// Finds the faults of certificates with which Consul starts, but never joins its cluster.
-public record CertificateCheck(Instant now, Diagnostics diagnostics) {
+///
+/// @param refusesSha1 whether Consul does, as since 1.12, which was built with Go 1.18
+public record CertificateCheck(Instant now, boolean refusesSha1, Diagnostics diagnostics) {
 
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
@@ -62,6 +55,7 @@ public record CertificateCheck(Instant now, Diagnostics diagnostics) {
         try {
             List<X509Certificate> chain = Pem.certificates(certificate.value(), source);
             X509Certificate own = chain.getFirst();
+            checkWhole(certificate, chain);
             chain.forEach(link -> checkDates(link, source));
             checkUsages(own, source);
             if (name.isPresent()) {
@@ -120,20 +114,27 @@ public record CertificateCheck(Instant now, Diagnostics diagnostics) {
     }
 
     private void checkSignature(List<X509Certificate> chain, List<X509Certificate> authorities, String source) {
-        Set<TrustAnchor> anchors = new HashSet<>();
-        authorities.forEach(authority -> anchors.add(new TrustAnchor(authority, null)));
-        var target = new X509CertSelector();
-        target.setCertificate(chain.getFirst());
-        try {
-            var parameters = new PKIXBuilderParameters(anchors, target);
-            parameters.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
-            parameters.setRevocationEnabled(false);
-            parameters.setDate(Date.from(Collections.max(List.of(now, start(chain.getFirst())))));
-            CertPathBuilder.getInstance("PKIX").build(parameters);
-        } catch (GeneralSecurityException e) {
+        Instant at = Collections.max(List.of(now, start(chain.getFirst())));
+        List<TrustPath> paths = TrustPath.allOf(chain, authorities, at);
+        if (paths.isEmpty()) {
             problem(
                     source + " is not signed by a valid authority in CONSUL_TLS_CA",
                     "give its authority there, and any intermediate certificates behind the servers' own");
+            return;
+        }
+        if (paths.stream().allMatch(path -> path.faultOfAuthority().isPresent())) {
+            String fault = paths.getFirst().faultOfAuthority().orElseThrow();
+            problem("the authority of " + source + " in CONSUL_TLS_CA " + fault, "issue it by another authority");
+        }
+        if (refusesSha1 && paths.stream().allMatch(TrustPath::usesSha1)) {
+            problem(source + " is signed with SHA-1, which this Consul refuses", "issue it with SHA-256");
+        }
+    }
+
+    /// Consul reads only the first certificate of its chain at the start, and the other agents then refuse the rest.
+    private void checkWhole(Secret certificate, List<X509Certificate> chain) {
+        if (PemBlock.allOf(certificate.value()).size() > chain.size()) {
+            problem(certificate.variable() + " has a damaged certificate", "give the whole chain again");
         }
     }
 

@@ -37,7 +37,7 @@ final class TlsPlanner {
     TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft) {
         Path config = context.settings().container().configDirectory().value();
         this.draft = draft;
-        this.check = new CertificateCheck(context.clock().instant(), draft.diagnostics());
+        this.check = new CertificateCheck(context.clock().instant(), !version.isBefore(1, 12), draft.diagnostics());
         this.directory = config.toAbsolutePath().resolve(GeneratedConfig.TLS_DIRECTORY);
         this.hasFlatKeys = version.isBefore(1, 12);
     }
