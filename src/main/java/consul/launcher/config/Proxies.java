@@ -1,5 +1,6 @@
 package consul.launcher.config;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
@@ -19,6 +20,8 @@ public record Proxies(Optional<Server> http, Optional<Server> https, List<String
 
     /// A host with a port, also an IPv6 address in brackets.
     private static final Pattern WITH_PORT = Pattern.compile("([^:]*|\\[.*]):([^:]*)");
+
+    private static final Pattern NETWORK = Pattern.compile("([^/]*+)/([0-9]{1,3})");
 
     /// @param variable the variable that names this proxy
     /// @param host a name, or an address without brackets
@@ -80,8 +83,12 @@ public record Proxies(Optional<Server> http, Optional<Server> https, List<String
         return address.get().isLoopbackAddress() || address.get().isLinkLocalAddress();
     }
 
-    /// @param entry a name, an address, or `*` for every host; a port may follow
+    /// @param entry a network; or a name, an address, or `*` for every host, which a port may follow
     private static boolean matches(String entry, String host, int port) {
+        Matcher network = NETWORK.matcher(entry);
+        if (network.matches()) {
+            return isInNetwork(host, network.group(1), Integer.parseInt(network.group(2)));
+        }
         Matcher withPort = WITH_PORT.matcher(entry);
         if (!withPort.matches()) {
             return matchesHost(entry, host);
@@ -90,8 +97,22 @@ public record Proxies(Optional<Server> http, Optional<Server> https, List<String
         return samePort && matchesHost(Objects.requireNonNull(withPort.group(1)), host);
     }
 
+    private static boolean isInNetwork(String host, String network, int prefixLength) {
+        byte[] address = IpAddress.parse(host).map(InetAddress::getAddress).orElse(new byte[0]);
+        byte[] first = IpAddress.parse(network).map(InetAddress::getAddress).orElse(new byte[0]);
+        int hostBits = first.length * Byte.SIZE - prefixLength;
+        if (address.length == 0 || address.length != first.length || hostBits < 0) {
+            return false;
+        }
+        return new BigInteger(1, address).xor(new BigInteger(1, first)).bitLength() <= hostBits;
+    }
+
     /// `example.com` matches that name and its subdomains; `.example.com` and `*.example.com` only the subdomains.
     private static boolean matchesHost(String entry, String host) {
+        Optional<InetAddress> address = IpAddress.parse(host);
+        if (address.isPresent()) {
+            return entry.equals("*") || address.equals(IpAddress.parse(entry));
+        }
         String name = IpAddress.withoutBrackets(entry).replaceFirst("^[*][.]", ".");
         if (name.startsWith(".")) {
             return host.endsWith(name);

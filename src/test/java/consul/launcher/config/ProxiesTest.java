@@ -143,6 +143,15 @@ final class ProxiesTest {
             10.0.0.1           | https://10.0.0.1         | none
             10.0.0.1:443       | https://10.0.0.1         | none
             10.0.0.1           | https://10.0.0.11        | proxy
+            10.0.0.0/8         | https://10.200.0.1       | none
+            10.9.9.9/9         | https://10.127.0.1       | none
+            10.0.0.0/9         | https://10.128.0.1       | proxy
+            0.0.0.0/0          | https://ec2.example      | proxy
+            0.0.0.0/0          | https://[2001:db8::1]    | proxy
+            10.0.0.0/33        | https://10.0.0.0         | proxy
+            2001:db8::/32      | https://[2001:db8::1]    | none
+            2001:db8:0::01     | https://[2001:db8::1]    | none
+            0.0.1              | https://10.0.0.1         | proxy
             2001:db8::1        | https://[2001:db8::1]    | none
             [2001:db8::1]:443  | https://[2001:db8::1]    | none
             [2001:db8::1]:444  | https://[2001:db8::1]    | proxy
