@@ -1,17 +1,19 @@
 package consul.launcher.config;
 
+import consul.launcher.json.Json;
+import consul.launcher.json.JsonException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// Reads the PEM text of a variable, and writes it again in the strict form that Consul needs. Secret stores and
-/// environment files turn line breaks into `\n` or blanks, or encode the whole text in Base64. No problem quotes it.
+/// environment files escape it as JSON, turn line breaks into blanks, or encode the whole text in Base64. No problem
+/// quotes it.
 final class PemParser {
 
-    /// Five hyphens in Base64.
-    private static final String BASE64_START = "LS0tLS1";
-
+    private static final String BEGIN = "-----BEGIN";
+    private static final int MOST_ESCAPINGS = 3;
     private static final int LINE_LENGTH = 64;
 
     private PemParser() {}
@@ -38,11 +40,32 @@ final class PemParser {
         }
     }
 
+    /// The text itself, unless it is PEM text in Base64.
     private static String decoded(String text) {
-        if (text.startsWith(BASE64_START)) {
-            return new String(Base64.getMimeDecoder().decode(text), StandardCharsets.ISO_8859_1);
+        if (text.contains(BEGIN)) {
+            return text;
         }
-        return text.replace("\\r", "").replace("\\n", "\n");
+        try {
+            String inner = new String(Base64.getMimeDecoder().decode(unescaped(text)), StandardCharsets.ISO_8859_1);
+            return inner.contains(BEGIN) ? inner : text;
+        } catch (IllegalArgumentException e) {
+            return text;
+        }
+    }
+
+    /// Base64 has no backslash, so each is of JSON, which may have been written more than once.
+    ///
+    /// @throws IllegalArgumentException if one escapes nothing
+    private static String unescaped(String base64) {
+        String text = base64;
+        try {
+            for (int round = 0; round < MOST_ESCAPINGS && text.contains("\\"); round++) {
+                text = Json.unescape(text);
+            }
+        } catch (JsonException e) {
+            throw new IllegalArgumentException(e);
+        }
+        return text;
     }
 
     /// @throws IllegalArgumentException if a block is damaged
@@ -65,7 +88,8 @@ final class PemParser {
     }
 
     private static String format(PemBlock block) {
-        String body = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(block.bytes());
+        byte[] bytes = new PemBlock(block.label(), unescaped(block.body())).bytes();
+        String body = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
         return "-----BEGIN " + block.label() + "-----\n" + body + "\n-----END " + block.label() + "-----";
     }
 }

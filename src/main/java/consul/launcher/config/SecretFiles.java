@@ -11,6 +11,9 @@ final class SecretFiles {
     /// No secret that Consul takes is longer.
     private static final long MAX_BYTES = 64 * 1024;
 
+    /// Of PEM text, as for the files of Consul's own tools.
+    private static final long MAX_DOCUMENT_BYTES = 2 << 20;
+
     private SecretFiles() {}
 
     /// Reads the file's text as a value of `variable`. Problems belong to the variable's `_FILE` form.
@@ -23,7 +26,8 @@ final class SecretFiles {
             if (!Files.isRegularFile(file) && !Files.notExists(file)) {
                 return refused(source, shown + " is not a regular file", "name another file");
             }
-            if (Files.size(file) > MAX_BYTES) {
+            boolean isDocument = variable.type().syntax() == ValueType.Syntax.DOCUMENT;
+            if (Files.size(file) > (isDocument ? MAX_DOCUMENT_BYTES : MAX_BYTES)) {
                 return refused(source, shown + " is longer than any secret", "name another file");
             }
             String text = Cleaning.of(

@@ -160,7 +160,7 @@ public final class Variables {
             .addTo(ALL);
 
     public static final Variable<String> TAG_VALUE = declare("TAG_VALUE", ValueTypes.TAG.requiringUtf8(), Part.AGENT)
-            .meaning("the tag's value; in key and value, `*` and `?` are no wildcards")
+            .meaning("the tag's value, in which `*` and `?` are wildcards; it must match the servers alone")
             .remedy(TAG_REMEDY)
             .addTo(ALL);
 
@@ -596,7 +596,7 @@ public final class Variables {
             .addTo(ALL);
 
     public static final Variable<List<String>> NO_PROXY = declare("NO_PROXY", ValueTypes.HOST_LIST, Part.PROXY)
-            .meaning("hosts and domains that are reached without a proxy; `*` for all")
+            .meaning("hosts, domains and networks such as `10.0.0.0/8` that are reached without a proxy; `*` for all")
             .addTo(ALL);
 
     public static final Variable<List<String>> NO_PROXY_LOWER_CASE = declare(

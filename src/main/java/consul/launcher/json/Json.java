@@ -3,6 +3,7 @@ package consul.launcher.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -21,13 +22,18 @@ public final class Json {
 
     static final int MAX_DEPTH = 100;
 
-    /// Keys, values and brackets of one tree. The heap has 32 MB, and Consul's largest documents have some thousand.
+    /// Keys, values and brackets of one tree. The heap is small, and Consul's largest documents have some thousand.
     static final int MAX_TOKENS = 150_000;
 
     private static final JsonFactory PARSERS =
             factory(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS));
     private static final JsonMapper TREES = JsonMapper.builder(PARSERS)
             .disable(JsonNodeFeature.READ_NULL_PROPERTIES)
+            .build();
+
+    /// Takes line breaks inside a string as they are.
+    private static final JsonFactory STRINGS = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
             .build();
 
     /// Makes a value of a list's element.
@@ -58,6 +64,16 @@ public final class Json {
             JsonNode value = readValue(parser);
             requireEnd(parser, text);
             return value;
+        } catch (IOException e) {
+            throw JsonException.of(e);
+        }
+    }
+
+    /// Resolves the escapes of what stands between a string's quotes.
+    public static String unescape(String text) throws JsonException {
+        try (JsonParser parser = STRINGS.createParser('"' + text + '"')) {
+            parser.nextToken();
+            return parser.getText();
         } catch (IOException e) {
             throw JsonException.of(e);
         }

@@ -5,6 +5,7 @@ import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Environment;
 import consul.launcher.config.SecretSettings;
+import consul.launcher.config.SecuritySettings;
 import consul.launcher.config.Variable;
 import consul.launcher.config.Variables;
 import consul.launcher.container.GeneratedConfig;
@@ -23,6 +24,9 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
 
         boolean usesAcls = context.settings().security().managesAcls();
         boolean usesTls = TlsPlanner.isAskedFor(environment);
+        if (!usesAcls) {
+            read.secrets().forEach(this::warnOfMissingHyphens);
+        }
         if (!usesAcls && !usesTls) {
             return config;
         }
@@ -39,6 +43,16 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
             new TlsPlanner(context, version, draft).plan();
         }
         return config;
+    }
+
+    /// They aren't added here, since Consul once accepted any text as a token.
+    private void warnOfMissingHyphens(SecretSettings.Secret secret) {
+        boolean isToken = secret.key().startsWith("acl.tokens.");
+        if (isToken && !SecuritySettings.withHyphens(secret.value()).equals(secret.value())) {
+            diagnostics.warn(secret.variable() + " has 32 hexadecimal digits and is passed as it is, but servers with"
+                    + " CONSUL_ACL_MANAGEMENT_TOKEN create such a token with hyphens: if Consul says 'ACL not found', set"
+                    + " CONSUL_ACL_POLICY here too");
+        }
     }
 
     /// A wrong value ends the start: with a guess, applications would lose rights without a word.

@@ -131,6 +131,70 @@ final class SecureSettingsTest {
         assertEquals(clean, plan().starts().ofFiles());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"escaped", "escaped twice", "in a list", "Base64 behind a comment", "escaped Base64"})
+    void readsPemTextHoweverAStoreHasWrappedIt(String wrapping) {
+        List<Object> clean = plan().ofFiles();
+
+        variables.replaceAll((name, text) -> name.startsWith("CONSUL_TLS") ? wrapped(text, wrapping) : text);
+
+        assertEquals(clean, plan().starts().ofFiles());
+    }
+
+    private static String wrapped(String text, String wrapping) {
+        return switch (wrapping) {
+            case "escaped" -> '"' + escaped(text) + '"';
+            case "escaped twice" -> escaped(escaped(text));
+            case "in a list" -> "[\"" + escaped(text) + "\"]";
+            case "Base64 behind a comment" -> base64("# C:\\certificates\n" + text);
+            default -> escaped(base64(text));
+        };
+    }
+
+    /// As JSON's writers do for HTML, which is their default in Gson and .NET. Every such text has an `M`.
+    private static String escaped(String text) {
+        String escaped = text.replace("\\", "\\\\")
+                .replace("\r", "\\r")
+                .replace("\n", "\\n")
+                .replace("/", "\\/");
+        for (char special : "=+M".toCharArray()) {
+            escaped = escaped.replace(String.valueOf(special), "\\u%04x".formatted((int) special));
+        }
+        return escaped;
+    }
+
+    private static String base64(String text) {
+        return Base64.getMimeEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void readsABundleOfAuthoritiesAboveTheLimitOfOtherSecrets() throws IOException {
+        String bundle = (variables.remove("CONSUL_TLS_CA") + "\n").repeat(1000);
+        variables.put(
+                "CONSUL_TLS_CA_FILE",
+                Files.writeString(home.resolve("ca.pem"), bundle).toString());
+
+        plan().starts();
+    }
+
+    @Test
+    void namesATokenWithoutHyphensThatIsPassedAsItIs() throws IOException {
+        String digits = "0123456789abcdef0123456789abcdef";
+        variables.clear();
+        variables.put(AGENT, digits);
+
+        plan().starts().says(AGENT, "hyphens", "CONSUL_ACL_POLICY");
+        assertEquals(digits, written("2.0.0").at("/acl/tokens/agent").asText());
+    }
+
+    @Test
+    void refusesADamagedLaterCertificateOfTheChain() {
+        variables.merge(
+                "CONSUL_TLS_CERT", "\n-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----", String::concat);
+
+        plan().isRefused().says("CONSUL_TLS_CERT", "damaged");
+    }
+
     @Test
     void readsPemTextInBase64() {
         List<Object> clean = plan().ofFiles();
