@@ -9,7 +9,7 @@ import consul.launcher.cli.doctor.PortCheck;
 import consul.launcher.cli.doctor.SettingsCheck;
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.launch.AgentLocator;
 import consul.launcher.launch.ConsulSearch;
 import consul.launcher.launch.LaunchException;

@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.Part;
+
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.ConsulApiSettings.Address;
 import consul.launcher.config.FailSafe;
@@ -63,7 +65,7 @@ final class ReadyCommand implements Callable<Integer> {
     ///
     /// @throws LaunchException if they have a problem
     static ConsulApiSettings settings(Settings all) {
-        List<Problem> problems = new ArrayList<>(all.problems(Settings.Part.CONSUL_API));
+        List<Problem> problems = new ArrayList<>(all.problems(Part.CONSUL_API));
         ConsulApiSettings settings = all.consulApi().withTokenOfFile(problems::add);
         LaunchException.throwIfAny(problems);
         return settings;

@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.Part;
+
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Variables;
@@ -34,7 +36,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     static SnapshotAccess open(LauncherContext context) throws SnapshotException {
-        LaunchException.throwIfAny(context.settings().problems(Settings.Part.SNAPSHOT));
+        LaunchException.throwIfAny(context.settings().problems(Part.SNAPSHOT));
         return new SnapshotAccess(context, SnapshotStore.open(context.settings(), new ProgressLine(context)));
     }
 

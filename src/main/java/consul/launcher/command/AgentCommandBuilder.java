@@ -37,7 +37,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
         ExplicitSettings explicit = agent.explicit();
         List<Flag> flags = new ArrayList<>(directories);
         flags.addAll(explicit.addressFlags());
-        new ConfigurationCheck(explicit, diagnostics).noteOverridden(flags);
+        new OverriddenSettings(explicit, diagnostics).note(flags);
         if (agent.isClusterMember()) {
             for (FlagRule rule : rules()) {
                 flags.addAll(rule.apply(explicit, diagnostics));

@@ -50,7 +50,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
     private static Optional<Problem> check(String text, Format format) {
         if (text.indexOf(Environment.UNREADABLE) >= 0) {
-            return Optional.of(Environment.notUtf8(Variables.CONSUL_LOCAL_CONFIG.name()));
+            return Optional.of(Environment.notUtf8(Variables.CONSUL_LOCAL_CONFIG));
         }
         try {
             read(text, format);

@@ -1,7 +1,7 @@
 package consul.launcher.command;
 
 import consul.launcher.command.ExplicitSettings.Setting;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import consul.launcher.datadir.PersistedTokens;
 import java.nio.file.Path;
 import java.util.List;

@@ -68,7 +68,7 @@ public record AgentSettings(
 
     public static AgentSettings from(Environment environment) {
         List<String> retryJoin = environment.value(Variables.CONSUL_RETRY_JOIN).orElse(List.of());
-        List<Problem> problems = new VariableCheck(environment).problems(Settings.Part.AGENT);
+        List<Problem> problems = new VariableCheck(environment).problems(Part.AGENT);
         return new AgentSettings(
                 environment.value(Variables.CONSUL_SERVER),
                 environment.isWrong(Variables.CONSUL_UI) ? Optional.of(false) : environment.value(Variables.CONSUL_UI),
@@ -81,15 +81,15 @@ public record AgentSettings(
                 AwsRegion.read(environment).value(),
                 environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
                 environment.present(
-                        SERVER,
-                        UI,
-                        BOOTSTRAP_EXPECT,
-                        TAG_KEY,
-                        TAG_VALUE,
-                        RETRY_JOIN,
-                        LEAVE,
-                        STALE_LOOKUPS,
-                        RECONNECT_TIMEOUT),
+                        Variables.CONSUL_SERVER,
+                        Variables.CONSUL_UI,
+                        Variables.BOOTSTRAP_EXPECT,
+                        Variables.TAG_KEY,
+                        Variables.TAG_VALUE,
+                        Variables.CONSUL_RETRY_JOIN,
+                        Variables.CONSUL_LEAVE,
+                        Variables.CONSUL_STALE_LOOKUPS,
+                        Variables.CONSUL_RECONNECT_TIMEOUT),
                 problems.stream().map(problem -> fault(problem, environment)).toList(),
                 RetryJoinParser.warnings(retryJoin));
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record ConsulApiSettings(
         Optional<Address> address,
         boolean requiresTls,
-        Tls tls,
+        TlsFiles tls,
         Optional<String> token,
         Optional<Path> tokenFile,
         SecuritySettings security) {
@@ -57,15 +57,6 @@ public record ConsulApiSettings(
         }
     }
 
-    /// The CA certificates to trust, and the certificate and key of this client, as PEM files or directories.
-    public record Tls(
-            Optional<Path> authority,
-            Optional<Path> authorities,
-            Optional<Path> certificate,
-            Optional<Path> key,
-            Optional<String> serverName,
-            boolean verifies) {}
-
     /// Reads the variables, but not the files that they name: a token is often created by the agent that is to start.
     public static ConsulApiSettings from(Environment environment) {
         SecuritySettings security = SecuritySettings.from(environment);
@@ -74,7 +65,7 @@ public record ConsulApiSettings(
         boolean requiresTls = environment.valueOrSafe(Variables.CONSUL_HTTP_SSL, hasToken);
         Optional<Address> address =
                 environment.value(Variables.CONSUL_HTTP_ADDR).flatMap(text -> parse(text, requiresTls));
-        Tls tls = new Tls(
+        TlsFiles tls = new TlsFiles(
                 environment.value(Variables.CONSUL_CACERT),
                 environment.value(Variables.CONSUL_CAPATH),
                 environment.value(Variables.CONSUL_CLIENT_CERT),

@@ -87,10 +87,16 @@ public record Environment(Map<String, String> variables) {
         return has(preferred) ? preferred : fallback;
     }
 
-    /// The cleaned text of a variable, not parsed; empty if it is unset or empty.
+    /// The cleaned text of a variable with a single value, not parsed; empty if it is unset or empty.
     public Optional<String> get(String name) {
-        Syntax syntax =
-                Variables.named(name).map(variable -> variable.type().syntax()).orElse(Syntax.SINGLE);
+        return cleaned(name, Syntax.SINGLE);
+    }
+
+    private Optional<String> text(Variable<?> variable) {
+        return cleaned(variable.name(), variable.type().syntax());
+    }
+
+    private Optional<String> cleaned(String name, Syntax syntax) {
         String text = Cleaning.of(variables.getOrDefault(name, ""), syntax);
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
@@ -101,19 +107,19 @@ public record Environment(Map<String, String> variables) {
     }
 
     /// The names of those variables that have a value.
-    public List<String> present(String... names) {
-        return Stream.of(names).filter(name -> get(name).isPresent()).toList();
+    public List<String> present(Variable<?>... some) {
+        return Stream.of(some).filter(variable -> text(variable).isPresent()).map(Variable::name).toList();
     }
 
     /// The problem of a variable with bytes that are not UTF-8; empty if it has none.
-    public Optional<Problem> unreadable(String name) {
-        if (get(name).orElse("").indexOf(UNREADABLE) < 0) {
+    public Optional<Problem> unreadable(Variable<?> variable) {
+        if (text(variable).orElse("").indexOf(UNREADABLE) < 0) {
             return Optional.empty();
         }
-        return Optional.of(notUtf8(name));
+        return Optional.of(notUtf8(variable));
     }
 
-    public static Problem notUtf8(String name) {
-        return new Problem(name + " has bytes that are not UTF-8", "write it in UTF-8", Variables.named(name));
+    public static Problem notUtf8(Variable<?> variable) {
+        return variable.problem("has bytes that are not UTF-8", "write it in UTF-8");
     }
 }

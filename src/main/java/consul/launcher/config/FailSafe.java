@@ -1,6 +1,5 @@
 package consul.launcher.config;
 
-import consul.launcher.config.Settings.Part;
 import java.net.URI;
 import java.time.Duration;
 

@@ -10,15 +10,6 @@ import java.util.function.BiPredicate;
 /// @param problems none of them quotes a secret
 public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
 
-    /// @param key the path in Consul's configuration, such as `acl.tokens.agent`
-    /// @param value never printed
-    public record Secret(String key, String value, String variable) {
-        @Override
-        public String toString() {
-            return key + " from " + variable;
-        }
-    }
-
     /// The file in the configuration directory that passes the secrets to Consul.
     public static final String FILE = "launcher-secrets.json";
 
@@ -38,7 +29,7 @@ public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
 
     /// The variables that are set and not empty.
     public static List<String> names(Environment environment) {
-        return Variables.of(Settings.Part.SECRETS).stream()
+        return Variables.of(Part.SECRETS).stream()
                 .filter(environment::has)
                 .map(Variable::name)
                 .toList();

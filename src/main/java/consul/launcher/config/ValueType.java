@@ -1,5 +1,8 @@
 package consul.launcher.config;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,12 @@ public record ValueType<T>(Syntax syntax, String description, String example, Pa
 
     /// Of a single value. Lists and documents are limited by Linux, which passes no variable above 128 KiB.
     private static final int MAX_LENGTH = 65_536;
+
+    /// Linux's `PATH_MAX`.
+    private static final int MAX_PATH = 4096;
+
+    /// Also the type of every `_FILE` form.
+    static final ValueType<Path> PATH = of("a path", "/some/path", ValueType::path);
 
     /// How a text is built. [Cleaning] needs it to tell the value from what surrounds it.
     public enum Syntax {
@@ -44,6 +53,17 @@ public record ValueType<T>(Syntax syntax, String description, String example, Pa
         });
     }
 
+    private static Optional<Path> path(String text) {
+        if (text.length() > MAX_PATH) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Path.of(text));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
     /// The same type, for which bytes that are not UTF-8 are a problem. Java loses them, so Consul would get another
     /// value than the user gave.
     ValueType<T> requiringUtf8() {
@@ -51,7 +71,7 @@ public record ValueType<T>(Syntax syntax, String description, String example, Pa
             Reading<T> reading = parser.parse(source, text);
             List<Problem> problems = new ArrayList<>(reading.problems());
             if (text.indexOf(Environment.UNREADABLE) >= 0) {
-                problems.addFirst(Environment.notUtf8(source.name()));
+                problems.addFirst(Environment.notUtf8(source));
             }
             return new Reading<>(reading.value(), problems);
         });

@@ -16,11 +16,8 @@ import java.util.Optional;
 /// The types of the [Variables].
 final class ValueTypes {
 
-    /// Linux's `PATH_MAX`.
-    private static final int MAX_PATH = 4096;
 
     static final ValueType<String> TEXT = ValueType.of("a text", "text", Optional::of);
-    static final ValueType<Path> PATH = ValueType.of("a path", "/some/path", ValueTypes::path);
     static final ValueType<URI> URL = ValueType.of("a URL", "http://127.0.0.1:1", ValueTypes::baseUrl);
     static final ValueType<Boolean> PRESENCE =
             new ValueType<>(Syntax.PRESENCE, "anything, even empty", "true", (_, _) -> Reading.of(true));
@@ -172,17 +169,6 @@ final class ValueTypes {
             }
         }
         return Reading.of(prefixes);
-    }
-
-    private static Optional<Path> path(String text) {
-        if (text.length() > MAX_PATH) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(Path.of(text));
-        } catch (InvalidPathException e) {
-            return Optional.empty();
-        }
     }
 
     /// The base of an HTTP API: a URL with a host and nothing behind its path. Slashes at its end are dropped.

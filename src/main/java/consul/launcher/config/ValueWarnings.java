@@ -1,6 +1,5 @@
 package consul.launcher.config;
 
-import consul.launcher.config.Settings.Part;
 import consul.launcher.config.ValueType.Syntax;
 import java.nio.file.Path;
 import java.util.ArrayList;

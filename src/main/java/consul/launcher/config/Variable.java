@@ -1,6 +1,5 @@
 package consul.launcher.config;
 
-import consul.launcher.config.Settings.Part;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public record Variable<T>(
         if (!hasFileForm) {
             throw new IllegalStateException(name + " has no _FILE form");
         }
-        return new Builder<>(name + "_FILE", ValueTypes.PATH, part)
+        return new Builder<>(name + "_FILE", ValueType.PATH, part)
                 .meaning("a file that holds the value of `" + name + "`")
                 .remedy("mount the secret there, readable for the user that the container starts with")
                 .build();

@@ -1,6 +1,5 @@
 package consul.launcher.config;
 
-import consul.launcher.config.Settings.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

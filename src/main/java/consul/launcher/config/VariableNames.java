@@ -145,7 +145,7 @@ public final class VariableNames {
 
     private static List<String> declaredNames(String regex) {
         return Variables.all().stream()
-                .filter(variable -> variable.part() != Settings.Part.STARTER)
+                .filter(variable -> variable.part() != Part.STARTER)
                 .map(Variable::name)
                 .filter(Pattern.compile(regex).asMatchPredicate())
                 .sorted()

@@ -1,6 +1,5 @@
 package consul.launcher.config;
 
-import consul.launcher.config.Settings.Part;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,13 +60,13 @@ public final class Variables {
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_DATA_DIR = declare(
-                    "CONSUL_DATA_DIR", ValueTypes.PATH.requiringUtf8(), Part.CONTAINER)
+                    "CONSUL_DATA_DIR", ValueType.PATH.requiringUtf8(), Part.CONTAINER)
             .byDefault("/consul/data")
             .meaning("Consul's data directory")
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CONFIG_DIR = declare(
-                    "CONSUL_CONFIG_DIR", ValueTypes.PATH.requiringUtf8(), Part.CONTAINER)
+                    "CONSUL_CONFIG_DIR", ValueType.PATH.requiringUtf8(), Part.CONTAINER)
             .byDefault("/consul/config")
             .meaning("Consul's configuration directory")
             .addTo(ALL);
@@ -410,7 +409,7 @@ public final class Variables {
             .remedy(ENDPOINT_REMEDY)
             .addTo(ALL);
 
-    public static final Variable<Path> TMPDIR = declare("TMPDIR", ValueTypes.PATH, Part.SNAPSHOT)
+    public static final Variable<Path> TMPDIR = declare("TMPDIR", ValueType.PATH, Part.SNAPSHOT)
             .byDefault("/tmp")
             .meaning("directory for temporary files of the `snapshot` commands")
             .addTo(ALL);
@@ -469,21 +468,21 @@ public final class Variables {
             .meaning("[the launcher's own token](secrets.md); it beats the file")
             .addTo(ALL);
 
-    public static final Variable<Path> CONSUL_CACERT = declare("CONSUL_CACERT", ValueTypes.PATH, Part.CONSUL_API)
+    public static final Variable<Path> CONSUL_CACERT = declare("CONSUL_CACERT", ValueType.PATH, Part.CONSUL_API)
             .meaning("PEM file of the authorities to trust")
             .addTo(ALL);
 
-    public static final Variable<Path> CONSUL_CAPATH = declare("CONSUL_CAPATH", ValueTypes.PATH, Part.CONSUL_API)
+    public static final Variable<Path> CONSUL_CAPATH = declare("CONSUL_CAPATH", ValueType.PATH, Part.CONSUL_API)
             .meaning("directory of PEM files of the authorities to trust")
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CLIENT_CERT = declare(
-                    "CONSUL_CLIENT_CERT", ValueTypes.PATH, Part.CONSUL_API)
+                    "CONSUL_CLIENT_CERT", ValueType.PATH, Part.CONSUL_API)
             .meaning("PEM file of the launcher's certificate")
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CLIENT_KEY = declare(
-                    "CONSUL_CLIENT_KEY", ValueTypes.PATH, Part.CONSUL_API)
+                    "CONSUL_CLIENT_KEY", ValueType.PATH, Part.CONSUL_API)
             .meaning("PEM file of that certificate's key")
             .addTo(ALL);
 
@@ -524,12 +523,12 @@ public final class Variables {
             .meaning("`true`: the region's endpoints for IPv4 and IPv6")
             .addTo(ALL);
 
-    public static final Variable<Path> AWS_CA_BUNDLE = declare("AWS_CA_BUNDLE", ValueTypes.PATH, Part.EC2_API)
+    public static final Variable<Path> AWS_CA_BUNDLE = declare("AWS_CA_BUNDLE", ValueType.PATH, Part.EC2_API)
             .meaning("PEM file of authorities to trust for the AWS APIs, besides those of the JVM")
             .remedy(AUTHORITIES_REMEDY)
             .addTo(ALL);
 
-    public static final Variable<Path> SSL_CERT_FILE = declare("SSL_CERT_FILE", ValueTypes.PATH, Part.EC2_API)
+    public static final Variable<Path> SSL_CERT_FILE = declare("SSL_CERT_FILE", ValueType.PATH, Part.EC2_API)
             .meaning("as `AWS_CA_BUNDLE`; if both are set, both files count")
             .remedy(AUTHORITIES_REMEDY)
             .addTo(ALL);
@@ -607,7 +606,7 @@ public final class Variables {
     // ---- The starter script's own
 
     public static final Variable<Path> CONSUL_LAUNCHER_HOME = declare(
-                    "CONSUL_LAUNCHER_HOME", ValueTypes.PATH, Part.STARTER)
+                    "CONSUL_LAUNCHER_HOME", ValueType.PATH, Part.STARTER)
             .meaning("the directory in which the launcher is installed")
             .addTo(ALL);
 

@@ -1,10 +1,11 @@
 package consul.launcher.consul;
 
-import consul.launcher.command.Diagnostics;
+import java.util.function.Consumer;
+
 import consul.launcher.config.Docs;
 import consul.launcher.config.PemBlock;
 import consul.launcher.config.Problem;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -22,7 +23,7 @@ import java.util.Optional;
 /// Finds the faults of certificates with which Consul starts, but never joins its cluster.
 ///
 /// @param refusesSha1 whether Consul does, as since 1.12, which was built with Go 1.18
-public record CertificateCheck(Instant now, boolean refusesSha1, Diagnostics diagnostics) {
+public record CertificateCheck(Instant now, boolean refusesSha1, Consumer<Problem> problems, Consumer<String> warnings) {
 
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
@@ -85,7 +86,7 @@ public record CertificateCheck(Instant now, boolean refusesSha1, Diagnostics dia
         } else if (start(certificate).isAfter(now.plus(CLOCK_SKEW))) {
             problem(source + " is not valid before " + start(certificate), "wait, or correct this machine's clock");
         } else if (end.isBefore(now.plus(EXPIRY_WARNING))) {
-            diagnostics.warn(source + " expires at " + end + ", and then no agent can reach a server: " + rotate);
+            warnings.accept(source + " expires at " + end + ", and then no agent can reach a server: " + rotate);
         }
     }
 
@@ -147,6 +148,6 @@ public record CertificateCheck(Instant now, boolean refusesSha1, Diagnostics dia
     }
 
     private void problem(String what, String remedy) {
-        diagnostics.problems().add(new Problem(what, remedy));
+        problems.accept(new Problem(what, remedy));
     }
 }

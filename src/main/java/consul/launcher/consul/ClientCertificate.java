@@ -1,8 +1,7 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Variable;
-import consul.launcher.config.Variables;
+import consul.launcher.config.TlsFiles;
+
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.Principal;
@@ -42,15 +41,15 @@ final class ClientCertificate extends X509ExtendedKeyManager {
         this.key = key;
     }
 
-    static ClientCertificate read(ConsulApiSettings.Tls settings) throws TlsException {
+    static ClientCertificate read(TlsFiles settings) throws TlsException {
         Optional<Path> certificate = settings.certificate();
         Optional<Path> key = settings.key();
         if (certificate.isEmpty() && key.isEmpty()) {
             return new ClientCertificate("", List.of(), null);
         }
         if (certificate.isEmpty() || key.isEmpty()) {
-            Variable<?> missing = key.isEmpty() ? Variables.CONSUL_CLIENT_KEY : Variables.CONSUL_CLIENT_CERT;
-            throw new TlsException("CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY belong together, and " + missing.name()
+            String missing = key.isEmpty() ? "CONSUL_CLIENT_KEY" : "CONSUL_CLIENT_CERT";
+            throw new TlsException("CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY belong together, and " + missing
                     + " is not set; both may name the same file");
         }
         return read(certificate.get(), key.get());
@@ -61,7 +60,7 @@ final class ClientCertificate extends X509ExtendedKeyManager {
         try {
             chain = Pem.certificates(certificateFile);
         } catch (TlsException e) {
-            throw e.naming(Variables.CONSUL_CLIENT_CERT);
+            throw e.naming("CONSUL_CLIENT_CERT");
         }
         try {
             PublicKey publicKey = chain.getFirst().getPublicKey();
@@ -71,7 +70,7 @@ final class ClientCertificate extends X509ExtendedKeyManager {
             }
             return new ClientCertificate("the certificate in " + certificateFile, chain, key);
         } catch (TlsException e) {
-            throw e.naming(Variables.CONSUL_CLIENT_KEY);
+            throw e.naming("CONSUL_CLIENT_KEY");
         }
     }
 

@@ -1,7 +1,7 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Variables;
+import consul.launcher.config.TlsFiles;
+
 import consul.launcher.http.Http;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class Tls {
     private Tls() {}
 
     /// @param host where to connect, whatever host a URL names
-    static Http client(ConsulApiSettings.Tls settings, ClientCertificate own, String host) throws TlsException {
+    static Http client(TlsFiles settings, ClientCertificate own, String host) throws TlsException {
         OkHttpClient.Builder builder = Http.settings().dns(_ -> Dns.SYSTEM.lookup(host));
         try {
             X509TrustManager trust = settings.verifies() ? trust(settings) : new TrustEverybody();
@@ -45,7 +45,7 @@ final class Tls {
     }
 
     /// Trusts the authorities that are named; without any, the JVM's own.
-    private static X509TrustManager trust(ConsulApiSettings.Tls settings) throws GeneralSecurityException, IOException {
+    private static X509TrustManager trust(TlsFiles settings) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         for (Certificate authority : authorities(settings)) {
@@ -56,13 +56,13 @@ final class Tls {
         return (X509TrustManager) factory.getTrustManagers()[0];
     }
 
-    private static List<Certificate> authorities(ConsulApiSettings.Tls settings) throws TlsException {
+    private static List<Certificate> authorities(TlsFiles settings) throws TlsException {
         List<Certificate> all = new ArrayList<>();
         if (settings.authority().isPresent()) {
             try {
                 all.addAll(Pem.certificates(settings.authority().get()));
             } catch (TlsException e) {
-                throw e.naming(Variables.CONSUL_CACERT);
+                throw e.naming("CONSUL_CACERT");
             }
         }
         if (settings.authorities().isPresent()) {
@@ -73,7 +73,7 @@ final class Tls {
             } catch (TlsException e) {
                 // With CONSUL_CACERT, Consul's own tools don't look at the directory.
                 if (settings.authority().isEmpty()) {
-                    throw e.naming(Variables.CONSUL_CAPATH);
+                    throw e.naming("CONSUL_CAPATH");
                 }
             }
         }

@@ -1,7 +1,6 @@
 package consul.launcher.consul;
 
 import consul.launcher.config.FileErrors;
-import consul.launcher.config.Variable;
 import java.io.IOException;
 
 /// A certificate or key that can't be used; the message says which file and why.
@@ -18,7 +17,7 @@ public final class TlsException extends IOException {
     }
 
     /// The same fault, with the variable that names the file.
-    TlsException naming(Variable<?> variable) {
-        return new TlsException(getMessage() + "; correct " + variable.name());
+    TlsException naming(String variable) {
+        return new TlsException(getMessage() + "; correct " + variable);
     }
 }

@@ -2,7 +2,7 @@ package consul.launcher.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import consul.launcher.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package consul.launcher.container;
 
 import consul.launcher.config.FileErrors;
 import consul.launcher.config.Log;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -5,7 +5,7 @@ import consul.launcher.config.Environment;
 import consul.launcher.config.Origin;
 import consul.launcher.config.Problem;
 import consul.launcher.config.SecretSettings;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import consul.launcher.config.Settings;
 import consul.launcher.config.Variables;
 import consul.launcher.container.DirectoryPlanner.Need;

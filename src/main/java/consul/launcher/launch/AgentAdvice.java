@@ -1,5 +1,9 @@
 package consul.launcher.launch;
 
+import consul.launcher.command.PersistedTokenCheck;
+import consul.launcher.config.Secret;
+import consul.launcher.config.Variables;
+
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.ContainerSettings.Mode;
@@ -31,8 +35,27 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
     private static final List<String> TLS_SECTIONS =
             List.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.");
 
-    /// Adds what holds for `agent …` and `consul agent …` alike.
-    void addGeneral(Settings settings, ProcessCredentials self) {
+    /// All checks of an agent that will start, for `agent …` and `consul agent …` alike.
+    ///
+    /// @param settings with what Consul's own settings imply
+    /// @param secrets those that the launcher passes
+    void give(LauncherContext context, Settings settings, Path data, List<Secret> secrets) {
+        warnOfUnreadableData(data);
+        warnOfUser(settings, context.credentials());
+        warnOfUnreadableTlsFiles();
+        noteFiles();
+        agent.role().ifPresent(role -> WatchNotes.add(settings, role, diagnostics));
+        new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
+        new PersistedTokenCheck(agent.explicit(), secrets, diagnostics).run(data);
+    }
+
+    /// The further checks of `agent …`, whose flags the launcher derives.
+    void giveOnDerivedFlags(Settings settings) {
+        warnOfMissingConfiguration(settings);
+        noteIfAlone();
+    }
+
+    private void warnOfUser(Settings settings, ProcessCredentials self) {
         switch (user) {
             case Privileges.Kept kept -> kept.warning().ifPresent(diagnostics::warn);
             case Privileges.Dropped dropped -> {
@@ -40,9 +63,6 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
                 warnOfUnreadableFiles(dropped);
             }
         }
-        warnOfUnreadableTlsFiles();
-        noteFiles();
-        agent.role().ifPresent(role -> WatchNotes.add(settings, role, diagnostics));
     }
 
     private void warnOfLostSignals(Privileges.Dropped consul, Mode mode, ProcessCredentials self) {
@@ -88,7 +108,7 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
 
     /// Only the user who wrote Consul's data can read it, and a new image or setting may change Consul's user.
     /// A recovery by hand can leave files of root's there too.
-    void warnOfUnreadableData(Path data) {
+    private void warnOfUnreadableData(Path data) {
         if (!agent.isClusterMember()) {
             return;
         }
@@ -117,7 +137,17 @@ record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnosti
         return Files.isReadable(file) ? Optional.empty() : Optional.of(file + " can't be read");
     }
 
-    void noteIfAlone() {
+    /// The set-up creates it, as the contract says, but its name may be mistyped.
+    private void warnOfMissingConfiguration(Settings settings) {
+        Path directory = settings.container().configDirectory().value();
+        boolean isGiven = settings.environment().has(Variables.CONSUL_CONFIG_DIR);
+        if (agent.isClusterMember() && isGiven && Files.notExists(directory)) {
+            diagnostics.warn("CONSUL_CONFIG_DIR is " + directory + ", which doesn't exist, so no file of yours"
+                    + " configures this agent from there: correct the name, or create the directory");
+        }
+    }
+
+    private void noteIfAlone() {
         if (agent.isAlone()) {
             diagnostics.note("no server to join is set, so this client waits until another agent joins it: set TAG_KEY"
                     + " and TAG_VALUE, or CONSUL_RETRY_JOIN, or give -retry-join");

@@ -12,7 +12,7 @@ import consul.launcher.command.Host;
 import consul.launcher.command.PersistedTokenCheck;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.config.Sourced;
 import consul.launcher.config.Variables;
 import consul.launcher.container.AddressFlags;
@@ -84,18 +84,16 @@ final class AgentPlanner {
         }
         Identity identity = NewServer.tell(instance, agent.role(), data, context);
 
-        // The command line, and what the user should know about it.
-        var advice = new AgentAdvice(agent, user, diagnostics);
-        advice.warnOfUnreadableData(data);
-        warnOfMissingConfiguration(agent);
+        // The command line.
         List<String> servers = new ConsulSearch(cluster, identity, context.runner())
                 .serversToPass(discovery, diagnostics, context.log());
         var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
-        advice.addGeneral(cluster, context.credentials());
-        advice.noteIfAlone();
-        new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
-        new PersistedTokenCheck(agent.explicit(), generated.secrets(), diagnostics).run(data);
+
+        // What the user should know about it.
+        var advice = new AgentAdvice(agent, user, diagnostics);
+        advice.give(context, cluster, data, generated.secrets());
+        advice.giveOnDerivedFlags(settings);
 
         return new LaunchPlan(
                 /* startsAgent= */ true,
@@ -135,16 +133,6 @@ final class AgentPlanner {
         }
         return new AgentDefinition(
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
-    }
-
-    /// The set-up creates it, as the contract says, but its name may be mistyped.
-    private void warnOfMissingConfiguration(AgentDefinition agent) {
-        Path directory = settings.container().configDirectory().value();
-        boolean isGiven = settings.environment().has(Variables.CONSUL_CONFIG_DIR);
-        if (agent.isClusterMember() && isGiven && Files.notExists(directory)) {
-            diagnostics.warn("CONSUL_CONFIG_DIR is " + directory + ", which doesn't exist, so no file of yours"
-                    + " configures this agent from there: correct the name, or create the directory");
-        }
     }
 
     private Host host(Path data, List<String> foundServers) {

@@ -1,5 +1,7 @@
 package consul.launcher.launch;
 
+import consul.launcher.config.Part;
+
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.ConsulApiSettings;
@@ -93,7 +95,7 @@ final class AgentWatchFactory {
 
     /// A command that begins with `consul agent` is started in spite of these problems.
     private void warnOfSettings() {
-        for (Settings.Part part : List.of(Settings.Part.CONSUL_API, Settings.Part.HOOKS, Settings.Part.RECOVERY)) {
+        for (Part part : List.of(Part.CONSUL_API, Part.HOOKS, Part.RECOVERY)) {
             settings.problems(part).forEach(problem -> log.warn(problem.line()));
         }
     }

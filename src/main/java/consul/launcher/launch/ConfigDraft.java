@@ -6,7 +6,7 @@ import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Environment;
 import consul.launcher.config.Reading;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import consul.launcher.config.Variable;
 import consul.launcher.container.GeneratedConfig;
 import java.util.Optional;

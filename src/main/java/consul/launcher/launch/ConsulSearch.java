@@ -1,5 +1,7 @@
 package consul.launcher.launch;
 
+import consul.launcher.config.Part;
+
 import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
@@ -59,7 +61,7 @@ public record ConsulSearch(Settings settings, Identity identity, CommandRunner r
     }
 
     private List<String> search(Discovery discovery, Diagnostics diagnostics, Log log) {
-        if (!settings.problems(Settings.Part.EC2_API).isEmpty()) {
+        if (!settings.problems(Part.EC2_API).isEmpty()) {
             return List.of();
         }
         ServerSearch search = askOperator(discovery, log);

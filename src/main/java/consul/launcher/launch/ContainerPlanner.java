@@ -117,7 +117,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
         }
         Optional<Problem> problem = ConfigurationText.checkForOtherCommand(text.get(), command.flags());
         if (problem.isEmpty()) {
-            problem = context.settings().environment().unreadable(Variables.CONSUL_CONFIG_DIR.name());
+            problem = context.settings().environment().unreadable(Variables.CONSUL_CONFIG_DIR);
         }
         if (problem.isEmpty()) {
             Path directory = context.settings().container().configDirectory().value();

@@ -5,7 +5,7 @@ import consul.launcher.command.Diagnostics;
 import consul.launcher.config.ContainerSettings;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import java.util.List;
 
 /// Reports the wrong settings of what the launcher does beside a running agent. None of them ends the start.

@@ -60,11 +60,7 @@ final class GivenCommandPlanner {
 
         Settings cluster = settings.with(discovery.implied());
         new FeatureCheck(cluster, diagnostics).run(agent);
-        var advice = new AgentAdvice(agent, user, diagnostics);
-        advice.warnOfUnreadableData(data);
-        advice.addGeneral(cluster, context.credentials());
-        new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
-        new PersistedTokenCheck(agent.explicit(), List.of(), diagnostics).run(data);
+        new AgentAdvice(agent, user, diagnostics).give(context, cluster, data, List.of());
         return new LaunchPlan(
                 /* startsAgent= */ true,
                 agent.role(),
@@ -112,10 +108,10 @@ final class GivenCommandPlanner {
     private void warnOfUnusedVariables() {
         Environment environment = settings.environment();
         List<String> names = new ArrayList<>(environment.present(
-                Variables.CONSUL_BIND.name(),
-                Variables.CONSUL_BIND_INTERFACE.name(),
-                Variables.CONSUL_CLIENT.name(),
-                Variables.CONSUL_CLIENT_INTERFACE.name()));
+                Variables.CONSUL_BIND,
+                Variables.CONSUL_BIND_INTERFACE,
+                Variables.CONSUL_CLIENT,
+                Variables.CONSUL_CLIENT_INTERFACE));
         names.addAll(settings.agent().names());
         names.addAll(SecretSettings.names(environment));
         if (!names.isEmpty()) {

@@ -3,7 +3,7 @@ package consul.launcher.launch;
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentityLookup;

@@ -3,7 +3,7 @@ package consul.launcher.launch;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.config.Variable;
 import consul.launcher.config.VariableNames;
 import consul.launcher.config.Variables;

@@ -1,5 +1,7 @@
 package consul.launcher.launch;
 
+import consul.launcher.config.Secret;
+
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.Diagnostics;
@@ -46,7 +48,7 @@ record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostic
     }
 
     /// They aren't added here, since Consul once accepted any text as a token.
-    private void warnOfMissingHyphens(SecretSettings.Secret secret) {
+    private void warnOfMissingHyphens(Secret secret) {
         boolean isToken = secret.key().startsWith("acl.tokens.");
         if (isToken && !SecuritySettings.withHyphens(secret.value()).equals(secret.value())) {
             diagnostics.warn(secret.variable() + " has 32 hexadecimal digits and is passed as it is, but servers with"

@@ -1,5 +1,7 @@
 package consul.launcher.launch;
 
+import consul.launcher.command.Diagnostics;
+
 import static consul.launcher.config.Variables.CONSUL_TLS_CA;
 import static consul.launcher.config.Variables.CONSUL_TLS_CERT;
 import static consul.launcher.config.Variables.CONSUL_TLS_KEY;
@@ -10,7 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import consul.launcher.command.ConsulVersion;
 import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.Environment;
-import consul.launcher.config.SecretSettings.Secret;
+import consul.launcher.config.Secret;
 import consul.launcher.config.SecuritySettings.TlsVerify;
 import consul.launcher.config.Variable;
 import consul.launcher.consul.CertificateCheck;
@@ -37,7 +39,9 @@ final class TlsPlanner {
     TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft) {
         Path config = context.settings().container().configDirectory().value();
         this.draft = draft;
-        this.check = new CertificateCheck(context.clock().instant(), !version.isBefore(1, 12), draft.diagnostics());
+        Diagnostics diagnostics = draft.diagnostics();
+        boolean refusesSha1 = !version.isBefore(1, 12);
+        this.check = new CertificateCheck(context.clock().instant(), refusesSha1, diagnostics.problems()::add, diagnostics::warn);
         this.directory = config.toAbsolutePath().resolve(GeneratedConfig.TLS_DIRECTORY);
         this.hasFlatKeys = version.isBefore(1, 12);
     }

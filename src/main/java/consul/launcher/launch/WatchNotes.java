@@ -69,9 +69,9 @@ public final class WatchNotes {
         if (settings.snapshot().location().isEmpty()) {
             List<String> unused = settings.environment()
                     .present(
-                            Variables.CONSUL_SNAPSHOT_INTERVAL.name(),
-                            Variables.CONSUL_SNAPSHOT_RETAIN.name(),
-                            Variables.CONSUL_SNAPSHOT_RESTORE.name());
+                            Variables.CONSUL_SNAPSHOT_INTERVAL,
+                            Variables.CONSUL_SNAPSHOT_RETAIN,
+                            Variables.CONSUL_SNAPSHOT_RESTORE);
             if (!unused.isEmpty()) {
                 diagnostics.warn("without " + SnapshotSettings.URL
                         + " no snapshot is taken or restored: set it, or unset " + String.join(", ", unused));

@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.Secret;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -64,7 +66,7 @@ record PlannedAgent(Settings settings, PlanResult result, List<Object> ofFiles) 
 
     List<String> secrets() {
         List<String> values = new ArrayList<>();
-        for (SecretSettings.Secret secret :
+        for (Secret secret :
                 SecretSettings.read(settings.environment(), (_, _) -> true).secrets()) {
             values.add(secret.value());
         }

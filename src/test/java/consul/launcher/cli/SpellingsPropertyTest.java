@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import consul.launcher.config.Part;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,7 +71,7 @@ final class SpellingsPropertyTest {
 
     /// The starter's own variables are no input of a user.
     static Stream<Variable<?>> variables() {
-        return Variables.all().stream().filter(variable -> variable.part() != Settings.Part.STARTER);
+        return Variables.all().stream().filter(variable -> variable.part() != Part.STARTER);
     }
 
     static Stream<Variable<?>> withFileForm() {

@@ -23,7 +23,7 @@ final class ProxiesTest {
 
     private Proxies from(Map<String, String> variables) {
         Settings settings = Settings.read(new Environment(variables));
-        problems.addAll(settings.problems(Settings.Part.PROXY));
+        problems.addAll(settings.problems(Part.PROXY));
         return settings.ec2Api().proxies();
     }
 

@@ -248,9 +248,9 @@ final class SettingsTest {
                         + "CONSUL_METADATA=x;AWS_METADATA_SERVICE_TIMEOUT=x;CONSUL_QUORUM_RECOVERY=x;HTTP_PROXY=ftp://x");
 
         assertEquals(6, settings.agent().faults().size(), settings::toString);
-        assertEquals(2, settings.problems(Settings.Part.METADATA).size());
-        assertEquals(1, settings.problems(Settings.Part.RECOVERY).size());
-        assertEquals(1, settings.problems(Settings.Part.PROXY).size());
+        assertEquals(2, settings.problems(Part.METADATA).size());
+        assertEquals(1, settings.problems(Part.RECOVERY).size());
+        assertEquals(1, settings.problems(Part.PROXY).size());
         assertEquals(
                 List.of("CONSUL_SERVER", "CONSUL_UI", "BOOTSTRAP_EXPECT", "TAG_KEY", "CONSUL_RETRY_JOIN"),
                 settings.agent().names());
@@ -412,7 +412,7 @@ final class SettingsTest {
     }
 
     private static List<String> lines(Settings settings) {
-        return Stream.of(Settings.Part.values())
+        return Stream.of(Part.values())
                 .flatMap(part -> settings.problems(part).stream())
                 .map(Problem::line)
                 .toList();

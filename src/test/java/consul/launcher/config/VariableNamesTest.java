@@ -109,7 +109,7 @@ class VariableNamesTest {
     @Test
     void areSoughtAmongAllOfTheLauncherAndOfConsul() {
         for (Variable<?> variable : Variables.all()) {
-            if (variable.part() != Settings.Part.STARTER && variable.name().matches("(CONSUL|BOOTSTRAP|TAG)_.*")) {
+            if (variable.part() != Part.STARTER && variable.name().matches("(CONSUL|BOOTSTRAP|TAG)_.*")) {
                 areTold(variable.name().toLowerCase(Locale.ROOT), variable.name());
             }
         }

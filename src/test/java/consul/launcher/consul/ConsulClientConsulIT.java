@@ -1,5 +1,7 @@
 package consul.launcher.consul;
 
+import consul.launcher.config.Part;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -64,7 +66,7 @@ final class ConsulClientConsulIT {
 
     private static ConsulApiSettings settings(Map<String, String> variables) {
         Settings all = Settings.read(new Environment(variables));
-        all.problems(Settings.Part.CONSUL_API).forEach(problem -> {
+        all.problems(Part.CONSUL_API).forEach(problem -> {
             throw new AssertionError(problem.line());
         });
         return all.consulApi();

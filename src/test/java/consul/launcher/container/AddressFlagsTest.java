@@ -1,5 +1,7 @@
 package consul.launcher.container;
 
+import consul.launcher.config.Part;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.config.Environment;
@@ -19,7 +21,7 @@ final class AddressFlagsTest {
 
     private AddressFlags addresses(Map<String, String> variables) {
         Settings all = Settings.read(new Environment(variables));
-        all.problems(Settings.Part.CONTAINER).forEach(problems::add);
+        all.problems(Part.CONTAINER).forEach(problems::add);
         AddressFlags addresses =
                 AddressFlags.of(all.container(), new NetworkInterfaces(_ -> new CommandRunner.Result(1, "")));
         problems.addAll(addresses.syntaxProblems());

@@ -1,6 +1,6 @@
 package consul.launcher.guide;
 
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.config.Variable;
 import consul.launcher.config.Variables;
 import java.io.IOException;

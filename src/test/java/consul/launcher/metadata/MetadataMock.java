@@ -1,5 +1,7 @@
 package consul.launcher.metadata;
 
+import consul.launcher.config.Part;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -125,7 +127,7 @@ final class MetadataMock implements AutoCloseable {
             environment.putIfAbsent(MetadataSettings.ENDPOINT, AwsIsolation.DEAD_END);
         }
         Settings settings = Settings.read(new Environment(environment));
-        assertEquals(List.of(), settings.problems(Settings.Part.METADATA));
+        assertEquals(List.of(), settings.problems(Part.METADATA));
         return settings.metadata();
     }
 

@@ -5,7 +5,7 @@ import consul.launcher.command.ExplicitSettings;
 import consul.launcher.config.ConsulApiSettings;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;

@@ -3,7 +3,7 @@ package consul.launcher.operator.aws;
 import consul.launcher.config.AgentSettings.Tag;
 import consul.launcher.config.Problem;
 import consul.launcher.config.Settings;
-import consul.launcher.config.Settings.Part;
+import consul.launcher.config.Part;
 import consul.launcher.metadata.Identity;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.Ec2Api.Budget;

@@ -1,5 +1,7 @@
 package consul.launcher.operator.aws;
 
+import consul.launcher.config.Part;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.config.Environment;
@@ -47,7 +49,7 @@ final class ScriptedEc2 extends ScriptedServer {
             Duration attemptTimeout,
             BackoffStrategy backoff) {
         Settings settings = Settings.read(new Environment(variables));
-        assertEquals(List.of(), settings.problems(Settings.Part.PROXY));
+        assertEquals(List.of(), settings.problems(Part.PROXY));
         Ec2Api api = new Ec2Api(http("EC2", endpoint, settings, attemptTimeout), credentials, new Retries(4, backoff));
         return new Ec2Client(settings.agent().tag(), () -> api);
     }
