@@ -1,8 +1,8 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Booleans;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.text.Booleans;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

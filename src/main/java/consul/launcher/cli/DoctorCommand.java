@@ -1,25 +1,26 @@
 package consul.launcher.cli;
 
-import consul.launcher.cli.doctor.AgentCheck;
-import consul.launcher.cli.doctor.DataCheck;
+import consul.launcher.cli.doctor.AgentExam;
+import consul.launcher.cli.doctor.DataExam;
 import consul.launcher.cli.doctor.DoctorReport;
-import consul.launcher.cli.doctor.Ec2Check;
-import consul.launcher.cli.doctor.MetadataCheck;
-import consul.launcher.cli.doctor.PortCheck;
-import consul.launcher.cli.doctor.SettingsCheck;
+import consul.launcher.cli.doctor.Ec2Exam;
+import consul.launcher.cli.doctor.LifecycleHookExam;
+import consul.launcher.cli.doctor.MetadataExam;
+import consul.launcher.cli.doctor.PortExam;
+import consul.launcher.cli.doctor.SettingsExam;
 import consul.launcher.command.AgentRole;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Part;
-import consul.launcher.launch.AgentLocator;
-import consul.launcher.launch.ConsulSearch;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LaunchPlan;
-import consul.launcher.launch.LaunchPlanner;
-import consul.launcher.launch.LauncherContext;
-import consul.launcher.launch.PlanResult;
+import consul.launcher.context.AgentLocator;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.operator.aws.LifecycleActions;
+import consul.launcher.plan.ConsulSearch;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.plan.LaunchPlanner;
+import consul.launcher.plan.PlanResult;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Part;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,17 +49,17 @@ final class DoctorCommand {
         List<List<String>> running = AgentLocator.running(context);
         List<String> arguments = agentArguments(words, running);
 
-        Identity identity = new MetadataCheck(context.settings().metadata(), context.metadata(), report).run();
+        Identity identity = new MetadataExam(context.settings().metadata(), context.metadata(), report).run();
         PlanResult planned = plan(arguments, identity);
         Settings settings = context.settings().with(planned.discovery().implied());
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
-        new SettingsCheck(settings.container(), report).run(planned);
+        new SettingsExam(settings.container(), report).run(planned);
         if (planned instanceof LaunchPlan plan) {
             checkData(plan, identity, running);
             plan.settingsWarnings().forEach(warning -> report.warning("settings", warning));
         }
-        Ec2Check ec2 = new Ec2Check(settings, identity, report);
+        Ec2Exam ec2 = new Ec2Exam(settings, identity, report);
         ec2.run();
         if (planned instanceof LaunchPlan plan && plan.discovery().searchesByTag()) {
             checkConsulSearch(settings, identity);
@@ -72,7 +73,7 @@ final class DoctorCommand {
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
-        new AgentCheck(settings, role, report).run(words.isEmpty() ? running : List.of(completed));
+        new AgentExam(settings, role, report).run(words.isEmpty() ? running : List.of(completed));
         return report.exitCode();
     }
 
@@ -96,7 +97,7 @@ final class DoctorCommand {
     }
 
     private void checkData(LaunchPlan plan, Identity identity, List<List<String>> running) {
-        DataCheck data = new DataCheck(plan, report);
+        DataExam data = new DataExam(plan, report);
         data.checkOwner(identity);
         if (running.isEmpty()) {
             data.checkStart();
@@ -110,14 +111,14 @@ final class DoctorCommand {
         }
     }
 
-    private void checkHooks(Settings settings, Identity identity, Ec2Check ec2) {
+    private void checkHooks(Settings settings, Identity identity, Ec2Exam ec2) {
         if (!settings.problems(Part.HOOKS).isEmpty()
                 || !settings.problems(Part.EC2_API).isEmpty()) {
             report.skipped("hooks", "not looked at before the settings are right");
             return;
         }
         var group = new LifecycleActions(settings, () -> identity, ec2.client());
-        report.problemsOrOk("hooks", new LifecycleHookCheck(settings.hooks(), group).problems(), "may be completed");
+        report.problemsOrOk("hooks", new LifecycleHookExam(settings.hooks(), group).problems(), "may be completed");
     }
 
     private void checkSnapshots() {
@@ -135,7 +136,7 @@ final class DoctorCommand {
         if (!running.isEmpty()) {
             report.skipped("ports", "in use by the agent that runs here");
         } else if (planned instanceof LaunchPlan plan) {
-            new PortCheck(context.settings().container(), report).run(plan);
+            new PortExam(context.settings().container(), report).run(plan);
         } else {
             report.skipped("ports", "not known before the settings are right");
         }

@@ -1,10 +1,10 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.launch.RunCommand;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,9 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
-import consul.launcher.launch.Preload;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.log.ResourceLimits;
+import consul.launcher.variable.Environment;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,11 +1,8 @@
 package consul.launcher.cli;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import consul.launcher.config.Settings;
-import consul.launcher.config.SnapshotSettings;
-import consul.launcher.config.SnapshotSettings.Location.Bucket;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentityLookup;
@@ -16,6 +13,9 @@ import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.aws.S3Bucket;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.SnapshotSettings;
+import consul.launcher.settings.SnapshotSettings.Location.Bucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

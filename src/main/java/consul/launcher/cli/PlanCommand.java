@@ -1,16 +1,16 @@
 package consul.launcher.cli;
 
-import consul.launcher.command.ExplicitSettings;
-import consul.launcher.command.Flag;
 import consul.launcher.command.SecretMasker;
-import consul.launcher.config.UrlMasker;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.Flag;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
-import consul.launcher.launch.LaunchPlan;
-import consul.launcher.launch.LaunchPlanner;
-import consul.launcher.launch.LaunchProblem;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.log.UrlMasker;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.plan.LaunchPlanner;
+import consul.launcher.plan.LaunchProblem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,21 +1,20 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Part;
-
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.ConsulApiSettings.Address;
-import consul.launcher.config.FailSafe;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.consul.RestoreNotice;
-import consul.launcher.consul.TlsException;
+import consul.launcher.context.AgentLocator;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.NewServerMark;
 import consul.launcher.health.AgentCondition;
-import consul.launcher.launch.AgentLocator;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
+import consul.launcher.settings.FailSafe;
+import consul.launcher.settings.Settings;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
 import consul.launcher.watch.HealthFile;
 import java.nio.file.Path;
 import java.time.Duration;

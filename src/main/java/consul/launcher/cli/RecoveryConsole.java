@@ -1,17 +1,17 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.RecoverySettings;
-import consul.launcher.config.ResourceLimits;
 import consul.launcher.container.DataDirectoryLock;
+import consul.launcher.context.AgentLocator;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.RecoveryFiles;
-import consul.launcher.launch.AgentLocator;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.operator.recovery.Order;
 import consul.launcher.operator.recovery.OrderProgress;
 import consul.launcher.operator.recovery.OutageReport;
 import consul.launcher.operator.recovery.PlanOrder;
 import consul.launcher.operator.recovery.RecoveryStatus;
+import consul.launcher.settings.RecoverySettings;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,17 +1,17 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.RecoveryFiles;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.log.Log;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.snapshot.SnapshotTask;
+import consul.launcher.settings.Settings;
 import java.util.EnumSet;
 import java.util.Set;
 

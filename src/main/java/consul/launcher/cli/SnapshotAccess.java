@@ -1,20 +1,18 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Part;
-
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Variables;
 import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.TlsException;
-import consul.launcher.launch.AgentLocator;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.AgentLocator;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.operator.snapshot.SnapshotArchive;
 import consul.launcher.operator.snapshot.SnapshotException;
 import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.snapshot.SnapshotStore;
 import consul.launcher.operator.snapshot.StoredSnapshot;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

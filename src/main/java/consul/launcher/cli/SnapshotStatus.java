@@ -1,11 +1,11 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Settings;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.snapshot.SnapshotException;
 import consul.launcher.operator.snapshot.SnapshotReport;
 import consul.launcher.operator.snapshot.SnapshotStore;
 import consul.launcher.operator.snapshot.StoredSnapshot;
+import consul.launcher.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package consul.launcher.cli;
 
-import consul.launcher.launch.LauncherContext;
-import consul.launcher.launch.Product;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.context.Product;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Durations;
-import consul.launcher.launch.LaunchException;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.process.ExecCommand;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-/// The `consul-launcher` command: `Launcher` picks the subcommand, and each subcommand has a class.
+/// The `consul-launcher` command: `Launcher` picks the subcommand, and each has classes for its work and its output.
 @NullMarked
 package consul.launcher.cli;
 

@@ -1,8 +1,11 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
-import consul.launcher.config.AgentSettings;
+import consul.launcher.config.ConsulOption;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.ExplicitSettings.Setting;
+import consul.launcher.datadir.ServerMetadata;
 import consul.launcher.metadata.IdentityField;
+import consul.launcher.settings.AgentSettings;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,14 +47,14 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
     }
 
     /// Whether it is a server, or configuration that can't be read may make it one.
-    boolean mayBeServer() {
+    public boolean mayBeServer() {
         boolean roleIsSet =
                 explicit.has(ConsulOption.SERVER) || variables.server().isPresent();
         return isServer() || (!roleIsSet && !explicit.isComplete());
     }
 
     /// Whether the agent is told of others to join.
-    boolean joins() {
+    public boolean joins() {
         return variables.isSet(AgentSettings.TAG_KEY)
                 || variables.isSet(AgentSettings.TAG_VALUE)
                 || variables.isSet(AgentSettings.RETRY_JOIN)

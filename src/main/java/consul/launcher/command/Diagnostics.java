@@ -1,7 +1,7 @@
 package consul.launcher.command;
 
-import consul.launcher.config.FailSafe;
-import consul.launcher.config.Problem;
+import consul.launcher.settings.FailSafe;
+import consul.launcher.variable.Problem;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,7 +17,7 @@ public record Diagnostics(List<Problem> problems, List<Problem> faults, List<Str
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    void problem(String what, String remedy) {
+    public void problem(String what, String remedy) {
         problems.add(new Problem(what, remedy));
     }
 

@@ -1,7 +1,10 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
-import consul.launcher.config.AgentSettings;
+import consul.launcher.config.ConsulOption;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.ExplicitSettings.Setting;
+import consul.launcher.config.JoinString;
+import consul.launcher.settings.AgentSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

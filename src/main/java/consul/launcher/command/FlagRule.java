@@ -1,6 +1,9 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
+import consul.launcher.config.ConsulOption;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.ExplicitSettings.Setting;
+import consul.launcher.config.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

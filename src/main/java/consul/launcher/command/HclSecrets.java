@@ -1,11 +1,11 @@
 package consul.launcher.command;
 
-import consul.launcher.config.UrlMasker;
+import consul.launcher.log.UrlMasker;
 import java.util.regex.Pattern;
 
 /// Tells whether the text of an `-hcl` flag may hold a secret. It isn't parsed, since a text with a syntax error can
 /// hold one too.
-final class HclSecrets {
+public final class HclSecrets {
 
     private static final String SWITCH = "\\w++ *= *(?:true|false)(?=[\\s,}]|$)";
     private static final String FILE = "\\w+_(?:file|path) *= *\"[\\w./-]*\"";
@@ -22,7 +22,7 @@ final class HclSecrets {
 
     private HclSecrets() {}
 
-    static boolean mayBeIn(String hcl) {
+    public static boolean mayBeIn(String hcl) {
         String rest = HARMLESS.matcher(hcl).replaceAll("");
         return SUSPECT.matcher(rest).find() || !UrlMasker.inText(hcl).equals(hcl);
     }

@@ -1,11 +1,15 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
-import consul.launcher.config.AgentSettings;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
+import consul.launcher.config.Addresses;
+import consul.launcher.config.ConsulOption;
+import consul.launcher.config.ExplicitSettings.Setting;
+import consul.launcher.config.Flag;
+import consul.launcher.config.JoinString;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.settings.AgentSettings;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,13 @@
 package consul.launcher.command;
 
-import consul.launcher.command.ExplicitSettings.Setting;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
+import consul.launcher.config.Addresses;
+import consul.launcher.config.ConsulOption;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.ExplicitSettings.Setting;
 import consul.launcher.datadir.StoredNode;
 import consul.launcher.metadata.Identity;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

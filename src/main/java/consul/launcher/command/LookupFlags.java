@@ -1,7 +1,8 @@
 package consul.launcher.command;
 
-import consul.launcher.config.AgentSettings;
-import consul.launcher.config.Origin;
+import consul.launcher.config.Flag;
+import consul.launcher.settings.AgentSettings;
+import consul.launcher.variable.Origin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,9 @@
 package consul.launcher.command;
 
-import consul.launcher.config.AgentSettings;
-import consul.launcher.config.LeaveMode;
-import consul.launcher.config.Origin;
+import consul.launcher.config.Flag;
+import consul.launcher.settings.AgentSettings;
+import consul.launcher.settings.LeaveMode;
+import consul.launcher.variable.Origin;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package consul.launcher.command;
 
-import consul.launcher.config.UrlMasker;
+import consul.launcher.config.Flag;
+import consul.launcher.log.UrlMasker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,4 +1,5 @@
-/// The `consul agent` command: the user's flags and files, derived flags with their origin, masking.
+/// Builds the `consul agent` command of this Consul: each derived flag with its origin, and secrets masked for
+/// show. Start at [AgentCommandBuilder].
 @NullMarked
 package consul.launcher.command;
 

@@ -1,5 +1,4 @@
-/// The settings, with problems, origins and the log. Start at [Variables], which declares every variable.
-/// [Environment#read] cleans and parses one, and [Settings] groups the values and reports their problems.
+/// Reads Consul's own flags and configuration files as Consul does. Start at [ExplicitSettings].
 @NullMarked
 package consul.launcher.config;
 

@@ -5,11 +5,11 @@ import static consul.launcher.consul.ApiRequest.put;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.Problem;
-import consul.launcher.config.SecuritySettings;
-import consul.launcher.config.Variable;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
+import consul.launcher.settings.SecuritySettings;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Variable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,12 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.ConsulApiSettings.Address;
 import consul.launcher.http.Http;
 import consul.launcher.http.UnixSocketFactory;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
+import consul.launcher.tls.ClientCertificate;
+import consul.launcher.tls.Tls;
+import consul.launcher.tls.TlsException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,10 +1,5 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.ConsulApiSettings.Address;
-import consul.launcher.config.Problem;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.SecuritySettings;
 import consul.launcher.consul.ApiAnswer.Denied;
 import consul.launcher.consul.ApiAnswer.Ok;
 import consul.launcher.consul.ApiAnswer.Refused;
@@ -15,6 +10,12 @@ import consul.launcher.http.HttpResponse;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import consul.launcher.json.JsonList;
+import consul.launcher.log.ResourceLimits;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
+import consul.launcher.settings.SecuritySettings;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;

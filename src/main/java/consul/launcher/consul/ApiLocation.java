@@ -1,6 +1,6 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings.Address;
+import consul.launcher.settings.ConsulApiSettings.Address;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.SecuritySettings;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.SecuritySettings;
+import consul.launcher.settings.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

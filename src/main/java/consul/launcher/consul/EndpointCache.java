@@ -1,8 +1,10 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.ConsulApiSettings.Address;
-import consul.launcher.config.Problem;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
+import consul.launcher.tls.Pem;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

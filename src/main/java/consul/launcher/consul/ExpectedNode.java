@@ -1,6 +1,6 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.FileErrors;
+import consul.launcher.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

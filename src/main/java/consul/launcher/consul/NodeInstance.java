@@ -1,6 +1,6 @@
 package consul.launcher.consul;
 
-import consul.launcher.config.InstanceId;
+import consul.launcher.text.InstanceId;
 import java.util.Optional;
 
 /// The EC2 instance that a Consul node runs on. Node metadata counts before the node name, because a volume that has

@@ -1,9 +1,9 @@
 package consul.launcher.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.Durations;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
+import consul.launcher.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -67,7 +67,7 @@ public record RestoreNotice(ConsulClient agent) {
 
     private Sight look() {
         // First, since the leader shows this service only after the notice.
-        ApiAnswer<List<JsonNode>> snapshots = read("/v1/catalog/service/" + SnapshotCheck.SERVICE + "?leader");
+        ApiAnswer<List<JsonNode>> snapshots = read("/v1/catalog/service/" + SnapshotNotice.SERVICE + "?leader");
         if (snapshots instanceof ApiAnswer.Denied) {
             return Sight.TOKEN_UNKNOWN;
         }

@@ -6,8 +6,8 @@ import static consul.launcher.consul.ApiRequest.put;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.InstanceId;
 import consul.launcher.json.Json;
+import consul.launcher.text.InstanceId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-/// The client of Consul's HTTP API.
+/// The client of Consul's HTTP API, with the values of its answers and the notices that launchers post there.
 @NullMarked
 package consul.launcher.consul;
 

@@ -1,11 +1,11 @@
 package consul.launcher.container;
 
-import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Sourced;
-import consul.launcher.config.Variables;
-import consul.launcher.config.WordSplitter;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.text.WordSplitter;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Sourced;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

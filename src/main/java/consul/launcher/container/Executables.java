@@ -1,7 +1,7 @@
 package consul.launcher.container;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package consul.launcher.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.Secret;
 import consul.launcher.json.Json;
+import consul.launcher.variable.Secret;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

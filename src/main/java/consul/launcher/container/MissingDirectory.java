@@ -1,9 +1,9 @@
 package consul.launcher.container;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Typo;
-import consul.launcher.config.Variable;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Typo;
+import consul.launcher.variable.Variable;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package consul.launcher.container;
 
-import consul.launcher.config.FileErrors;
-import consul.launcher.config.Log;
-import consul.launcher.config.Secret;
+import consul.launcher.files.FileErrors;
+import consul.launcher.log.Log;
+import consul.launcher.variable.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

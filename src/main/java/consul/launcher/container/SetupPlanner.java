@@ -1,15 +1,15 @@
 package consul.launcher.container;
 
-import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Problem;
-import consul.launcher.config.SecretSettings;
-import consul.launcher.config.Secret;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Variables;
 import consul.launcher.container.DirectoryPlanner.Need;
 import consul.launcher.container.DirectoryPlanner.Outcome;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.SecretSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Secret;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

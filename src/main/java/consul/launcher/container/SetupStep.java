@@ -1,8 +1,8 @@
 package consul.launcher.container;
 
-import consul.launcher.config.FileErrors;
-import consul.launcher.config.Problem;
-import consul.launcher.config.ResourceLimits;
+import consul.launcher.files.FileErrors;
+import consul.launcher.log.ResourceLimits;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package consul.launcher.container;
 
-import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.FileErrors;
+import consul.launcher.files.FileErrors;
+import consul.launcher.files.HeldDirectory;
+import consul.launcher.files.NoFollow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

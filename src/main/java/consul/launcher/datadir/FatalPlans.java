@@ -1,6 +1,6 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.Log;
+import consul.launcher.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.DirectoryListing;
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.SnapshotSettings;
+import consul.launcher.files.DirectoryListing;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.SnapshotSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

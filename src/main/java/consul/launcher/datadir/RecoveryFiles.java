@@ -1,7 +1,7 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.Log;
 import consul.launcher.datadir.DataFiles.DamagedFileException;
+import consul.launcher.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;

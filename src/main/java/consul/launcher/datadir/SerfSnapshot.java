@@ -1,6 +1,6 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.IpAddress;
+import consul.launcher.text.IpAddress;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

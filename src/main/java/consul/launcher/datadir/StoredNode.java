@@ -1,6 +1,6 @@
 package consul.launcher.datadir;
 
-import consul.launcher.config.DirectoryListing;
+import consul.launcher.files.DirectoryListing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.AccessDeniedException;

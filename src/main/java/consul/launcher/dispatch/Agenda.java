@@ -1,7 +1,6 @@
 package consul.launcher.dispatch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.Durations;
 import consul.launcher.health.Health;
 import consul.launcher.json.Json;
 import consul.launcher.protocol.Duty;
@@ -9,6 +8,7 @@ import consul.launcher.protocol.Message.Call;
 import consul.launcher.protocol.Message.Reply;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Next;
+import consul.launcher.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

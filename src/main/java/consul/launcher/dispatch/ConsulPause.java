@@ -1,8 +1,8 @@
 package consul.launcher.dispatch;
 
-import consul.launcher.config.Log;
 import consul.launcher.datadir.FatalPlans;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
 import consul.launcher.process.AgentControl;
 import consul.launcher.protocol.ConsulControl;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package consul.launcher.dispatch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
 import consul.launcher.health.Health;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.Message.Call;

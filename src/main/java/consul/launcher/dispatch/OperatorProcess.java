@@ -1,7 +1,7 @@
 package consul.launcher.dispatch;
 
-import consul.launcher.config.Log;
 import consul.launcher.json.JsonException;
+import consul.launcher.log.Log;
 import consul.launcher.process.Child;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.MessageCodec;

@@ -1,9 +1,9 @@
 package consul.launcher.dispatch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.LoggedFaults;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
+import consul.launcher.log.Log;
+import consul.launcher.log.LoggedFaults;
 import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.Message.Call;

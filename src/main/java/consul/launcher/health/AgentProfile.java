@@ -2,9 +2,9 @@ package consul.launcher.health;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Discovery;
-import consul.launcher.config.FailSafe;
-import consul.launcher.config.Settings;
 import consul.launcher.protocol.Duty;
+import consul.launcher.settings.FailSafe;
+import consul.launcher.settings.Settings;
 import java.util.EnumSet;
 import java.util.Set;
 

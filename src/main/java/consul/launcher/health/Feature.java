@@ -1,12 +1,12 @@
 package consul.launcher.health;
 
 import consul.launcher.command.AgentRole;
-import consul.launcher.config.Docs;
-import consul.launcher.config.LeaveMode;
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Variables;
 import consul.launcher.consul.AclRule;
+import consul.launcher.log.Docs;
+import consul.launcher.settings.LeaveMode;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;

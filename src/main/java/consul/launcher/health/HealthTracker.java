@@ -1,12 +1,12 @@
 package consul.launcher.health;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.health.Health.Leader;
+import consul.launcher.log.Log;
 import consul.launcher.protocol.Duty;
 import java.io.IOException;
 import java.time.InstantSource;

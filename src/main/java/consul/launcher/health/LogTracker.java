@@ -1,7 +1,5 @@
 package consul.launcher.health;
 
-import consul.launcher.config.Docs;
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
@@ -10,6 +8,8 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Docs;
+import consul.launcher.log.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

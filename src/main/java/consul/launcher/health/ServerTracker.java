@@ -1,11 +1,11 @@
 package consul.launcher.health;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.health.Health.Servers;
+import consul.launcher.log.Log;
 import consul.launcher.protocol.Duty;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package consul.launcher.health;
 
-import consul.launcher.config.Docs;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.FounderMark;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Docs;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

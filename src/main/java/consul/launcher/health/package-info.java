@@ -1,4 +1,5 @@
-/// What the launcher knows of its own agent over time, and the rule by which that wakes an operator.
+/// What the launcher knows of its own agent over time, and the rules that follow from it: whether it is healthy, may
+/// start, or needs an operator.
 @NullMarked
 package consul.launcher.health;
 

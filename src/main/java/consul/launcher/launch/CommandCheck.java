@@ -1,7 +1,10 @@
 package consul.launcher.launch;
 
-import consul.launcher.config.Environment;
 import consul.launcher.container.Executables;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.Product;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.variable.Environment;
 
 /// Checks that a planned command can be executed here, before anything is changed for it.
 final class CommandCheck {

@@ -1,6 +1,7 @@
 package consul.launcher.launch;
 
-import consul.launcher.config.Log;
+import consul.launcher.context.LaunchException;
+import consul.launcher.log.Log;
 import java.time.Duration;
 import java.util.Optional;
 

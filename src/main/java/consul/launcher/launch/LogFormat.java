@@ -1,14 +1,14 @@
 package consul.launcher.launch;
 
-import consul.launcher.command.ExplicitSettings;
-import consul.launcher.command.Flag;
-import consul.launcher.config.Booleans;
-import consul.launcher.config.ContainerSettings;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Variables;
-import consul.launcher.config.WordSplitter;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.Flag;
 import consul.launcher.container.ConfigFile;
 import consul.launcher.container.ContainerCommand;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.text.Booleans;
+import consul.launcher.text.WordSplitter;
+import consul.launcher.variable.Origin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,11 @@
 package consul.launcher.launch;
 
-import consul.launcher.command.Flag;
 import consul.launcher.command.SecretMasker;
-import consul.launcher.config.ContainerSettings.Mode;
-import consul.launcher.config.Log;
+import consul.launcher.config.Flag;
+import consul.launcher.context.Product;
+import consul.launcher.log.Log;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.settings.ContainerSettings.Mode;
 
 /// Logs a plan before it is carried out, with secrets masked. For a command that is no agent, only its warnings.
 final class PlanLog {

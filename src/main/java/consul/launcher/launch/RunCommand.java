@@ -1,14 +1,18 @@
 package consul.launcher.launch;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.FailSafe;
-import consul.launcher.config.Log;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Variables;
 import consul.launcher.container.SetupStep;
+import consul.launcher.context.LaunchException;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.log.Log;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.plan.LaunchPlanner;
 import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
 import consul.launcher.process.SupervisorListener;
+import consul.launcher.settings.FailSafe;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Problem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,15 @@ package consul.launcher.launch;
 
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
-import consul.launcher.command.ExplicitSettings;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Settings;
+import consul.launcher.config.ExplicitSettings;
 import consul.launcher.container.GeneratedConfig;
 import consul.launcher.container.PassedSecrets;
 import consul.launcher.container.SetupStep;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.plan.SecretsPlanner;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

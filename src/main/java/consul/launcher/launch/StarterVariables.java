@@ -1,7 +1,7 @@
 package consul.launcher.launch;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Environment;
 import java.util.List;
 import java.util.Map;
 

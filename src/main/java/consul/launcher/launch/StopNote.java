@@ -1,10 +1,11 @@
 package consul.launcher.launch;
 
 import consul.launcher.command.AgentRole;
-import consul.launcher.command.ExplicitSettings;
-import consul.launcher.config.Booleans;
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.text.Booleans;
 import java.util.Optional;
 
 /// Explains the exit code 1 with which Consul ends each stop at which it doesn't leave its cluster.

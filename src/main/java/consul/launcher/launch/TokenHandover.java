@@ -1,9 +1,10 @@
 package consul.launcher.launch;
 
-import consul.launcher.command.ExplicitSettings;
-import consul.launcher.config.Log;
+import consul.launcher.config.ExplicitSettings;
 import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.DefaultTokens;
+import consul.launcher.log.Log;
+import consul.launcher.plan.LaunchPlan;
 import java.io.IOException;
 
 /// Lets the services that were registered without a token follow a rotated default token. Otherwise they would keep

@@ -1,4 +1,4 @@
-/// A launch: from the container's arguments to a plan, and from the plan to a running Consul. Start at [RunCommand].
+/// Carries a plan out, from the lock of the data directory to the end of Consul. Start at [RunCommand].
 @NullMarked
 package consul.launcher.launch;
 

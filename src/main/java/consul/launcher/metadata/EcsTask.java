@@ -2,9 +2,9 @@ package consul.launcher.metadata;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import consul.launcher.config.AwsRegion;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
+import consul.launcher.settings.AwsRegion;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

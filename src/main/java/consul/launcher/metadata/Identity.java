@@ -1,8 +1,8 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.InstanceId;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
+import consul.launcher.text.InstanceId;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

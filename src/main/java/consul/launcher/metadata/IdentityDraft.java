@@ -1,7 +1,7 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.Sourced;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.variable.Sourced;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.MetadataSettings;
+import consul.launcher.settings.MetadataSettings;
 import java.util.List;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.MetadataSettings.Mode;
-import consul.launcher.config.Sleeper;
-import consul.launcher.config.Variables;
 import consul.launcher.metadata.IdentityLookup.Found;
 import consul.launcher.metadata.IdentityLookup.NotFound;
 import consul.launcher.metadata.IdentityLookup.Result;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.settings.MetadataSettings.Mode;
+import consul.launcher.settings.Variables;
+import consul.launcher.time.Sleeper;
 import java.util.Set;
 
 /// Finds out the identity of this instance from the metadata of its ECS task and of EC2, with as few requests as that

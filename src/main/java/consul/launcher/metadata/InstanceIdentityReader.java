@@ -1,13 +1,13 @@
 package consul.launcher.metadata;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.AwsRegion;
-import consul.launcher.config.InstanceId;
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
-import consul.launcher.config.Variables;
 import consul.launcher.json.Json;
+import consul.launcher.settings.AwsRegion;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.text.InstanceId;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.util.Optional;
 import java.util.function.Predicate;
 

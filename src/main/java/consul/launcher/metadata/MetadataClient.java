@@ -1,12 +1,12 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.Durations;
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.Sleeper;
 import consul.launcher.http.Http;
 import consul.launcher.http.HttpException;
 import consul.launcher.http.HttpException.Kind;
 import consul.launcher.http.HttpResponse;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.time.Durations;
+import consul.launcher.time.Sleeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.IpAddress;
+import consul.launcher.text.IpAddress;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.Variables;
 import consul.launcher.http.HttpException;
 import consul.launcher.http.HttpException.Kind;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.settings.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

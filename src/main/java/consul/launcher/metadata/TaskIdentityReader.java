@@ -1,9 +1,9 @@
 package consul.launcher.metadata;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.MetadataSettings;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
+import consul.launcher.settings.MetadataSettings;
 
 /// Fills an [IdentityDraft] from the metadata of the ECS task.
 final class TaskIdentityReader {

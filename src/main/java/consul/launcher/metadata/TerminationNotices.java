@@ -1,8 +1,8 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.MetadataSettings.Mode;
 import consul.launcher.json.Json;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.settings.MetadataSettings.Mode;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

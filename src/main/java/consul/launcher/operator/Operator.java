@@ -1,9 +1,8 @@
 package consul.launcher.operator;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Settings;
 import consul.launcher.json.JsonException;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
@@ -11,6 +10,7 @@ import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.Message.Call;
 import consul.launcher.protocol.Next;
+import consul.launcher.settings.Settings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package consul.launcher.process;
 
-import consul.launcher.config.DirectoryListing;
+import consul.launcher.files.DirectoryListing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package consul.launcher.process;
 
-import consul.launcher.config.DirectoryListing;
+import consul.launcher.files.DirectoryListing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

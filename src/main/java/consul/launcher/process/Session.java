@@ -1,7 +1,7 @@
 package consul.launcher.process;
 
-import consul.launcher.config.Environment;
 import consul.launcher.container.Executables;
+import consul.launcher.variable.Environment;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package consul.launcher.process;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.SupervisorListener.Way;
 import java.io.IOException;
 import java.math.BigDecimal;

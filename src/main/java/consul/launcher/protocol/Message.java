@@ -1,7 +1,7 @@
 package consul.launcher.protocol;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.Log;
+import consul.launcher.log.Log;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.LeaveMode;
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Sleeper;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.AgentControl;
 import consul.launcher.process.SupervisorListener;
 import consul.launcher.protocol.Duty;
+import consul.launcher.settings.LeaveMode;
+import consul.launcher.time.Sleeper;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

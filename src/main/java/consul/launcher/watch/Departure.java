@@ -1,12 +1,12 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Sleeper;
 import consul.launcher.health.Health;
 import consul.launcher.health.Timed;
 import consul.launcher.health.WakeRule;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.protocol.Duty;
+import consul.launcher.time.Sleeper;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.datadir.FounderMark;
+import consul.launcher.log.Log;
 import java.io.IOException;
 
 /// Keeps the founder of a new cluster from being ready while it has its [FounderMark]. The operator deletes that when

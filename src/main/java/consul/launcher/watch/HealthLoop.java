@@ -1,10 +1,10 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
 import consul.launcher.health.AgentCondition;
 import consul.launcher.health.ConditionProbe;
 import consul.launcher.health.TaskHealth;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,11 +36,11 @@ final class HealthLoop {
     }
 
     /// Looks at the agent until [#stop] is called.
-    void start(Threads threads, ReadinessCheck readiness) {
+    void start(Threads threads, ReadinessPoll readiness) {
         agent.healthFile().ifPresent(file -> threads.start("health", () -> run(file, readiness)));
     }
 
-    private void run(HealthFile file, ReadinessCheck readiness) {
+    private void run(HealthFile file, ReadinessPoll readiness) {
         try {
             while (!stopped) {
                 attempt(file, readiness);
@@ -51,7 +51,7 @@ final class HealthLoop {
         }
     }
 
-    private void attempt(HealthFile file, ReadinessCheck readiness) {
+    private void attempt(HealthFile file, ReadinessPoll readiness) {
         try {
             AgentCondition condition =
                     readiness.obstacle().orElseGet(() -> probe.find(readiness.isReady(), health.admitted()));

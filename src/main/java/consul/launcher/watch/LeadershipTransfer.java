@@ -1,13 +1,13 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.health.Feature;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,16 +1,16 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.LeaveMode;
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.AutopilotServer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.health.AgentProfile;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.settings.LeaveMode;
+import consul.launcher.time.Sleeper;
 import consul.launcher.watch.LeavePolicy.Verdict;
 import java.time.Duration;
 import java.util.List;

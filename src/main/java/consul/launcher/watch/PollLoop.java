@@ -1,8 +1,5 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Sleeper;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
@@ -11,7 +8,10 @@ import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;
 import consul.launcher.health.Timed;
 import consul.launcher.health.WakeRule;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.protocol.Duty;
+import consul.launcher.time.Sleeper;
 import java.time.Duration;
 
 /// The regular poll of a supervised agent. Each step owns its state. A failure is one log line, and the next poll is
@@ -33,13 +33,13 @@ final class PollLoop {
     private final Log failures;
 
     private final StatusProbe probe;
-    private final ReadinessCheck readiness;
+    private final ReadinessPoll readiness;
     private final HealthLoop healthLoop;
-    private final TerminationCheck termination;
-    private final DeadVoterCheck deadVoters;
-    private final AgentAccessCheck access;
+    private final TerminationPoll termination;
+    private final DeadVoterPoll deadVoters;
+    private final AgentAccessPoll access;
     private final SnapshotService snapshotService;
-    private final TokenCheck tokens;
+    private final TokenPoll tokens;
     private final HealthTracker tracker;
 
     private volatile boolean stopped;
@@ -50,12 +50,12 @@ final class PollLoop {
         this.leave = leave;
         this.failures = log.withoutRepetitions();
         this.probe = new StatusProbe(agent.profile(), client, log);
-        this.readiness = new ReadinessCheck(agent, readyFile, log);
+        this.readiness = new ReadinessPoll(agent, readyFile, log);
         this.healthLoop = new HealthLoop(agent, log);
-        this.termination = new TerminationCheck(agent, whenInstanceEnds, log);
-        this.deadVoters = new DeadVoterCheck(client, healthLoop::isLockedOut, log);
-        this.access = new AgentAccessCheck(agent.features(), client, log);
-        this.tokens = new TokenCheck(client, log);
+        this.termination = new TerminationPoll(agent, whenInstanceEnds, log);
+        this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
+        this.access = new AgentAccessPoll(agent.features(), client, log);
+        this.tokens = new TokenPoll(client, log);
         this.snapshotService = new SnapshotService(client);
         this.tracker = new HealthTracker(
                 agent.profile(), new ConsulAgents(client, client::at), agent.files(), agent.clock(), log);

@@ -1,11 +1,11 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.health.Feature;
+import consul.launcher.log.Log;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package consul.launcher.watch;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RestoreNotice;
 import consul.launcher.consul.StateClient;
 import consul.launcher.datadir.NewServerMark;
+import consul.launcher.log.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,12 +4,12 @@ import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RaftStats;
-import consul.launcher.consul.SnapshotCheck;
+import consul.launcher.consul.SnapshotNotice;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// Moves the [SnapshotCheck] along with the leadership. The launcher does that, so that the check also turns critical
+/// Moves the [SnapshotNotice] along with the leadership. The launcher does that, so that the check also turns critical
 /// where no operator runs, or none ends its round.
 final class SnapshotService {
 
@@ -20,7 +20,7 @@ final class SnapshotService {
     private static final int MAX_SKIPPED_POLLS = 10;
 
     private final ConsulClient agent;
-    private final SnapshotCheck check;
+    private final SnapshotNotice check;
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     /// Consul keeps the service over a restart.
@@ -31,7 +31,7 @@ final class SnapshotService {
 
     SnapshotService(ConsulClient agent) {
         this.agent = agent;
-        this.check = new SnapshotCheck(agent, InstantSource.system());
+        this.check = new SnapshotNotice(agent, InstantSource.system());
     }
 
     /// For each poll of the leader, before the operator is called, which knows better.

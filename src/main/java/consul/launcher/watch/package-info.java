@@ -1,4 +1,5 @@
-/// The loop beside a running agent: its readiness, the termination of its instance, and how it leaves the cluster.
+/// The loop beside a running agent: its readiness and health, the termination of its instance, and how it leaves the
+/// cluster.
 @NullMarked
 package consul.launcher.watch;
 

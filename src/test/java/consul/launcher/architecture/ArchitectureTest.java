@@ -5,11 +5,17 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,10 +29,17 @@ final class ArchitectureTest {
     private static final List<String> LAUNCHER = List.of(
             "json",
             "http",
-            "config",
+            "text",
+            "time",
+            "files",
+            "log",
+            "variable",
+            "tls",
+            "settings",
             "container",
             "metadata",
             "datadir",
+            "config",
             "command",
             "consul",
             "process",
@@ -34,6 +47,9 @@ final class ArchitectureTest {
             "health",
             "dispatch",
             "watch",
+            "context",
+            "advice",
+            "plan",
             "launch");
 
     private static final List<String> OPERATOR = List.of(
@@ -109,6 +125,18 @@ final class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(forbidden))
                 .check(MAIN);
+    }
+
+    @Test
+    void listsEveryPackageAndDescribesItInTheDocs() throws IOException {
+        String page = Files.readString(Path.of("docs/architecture.md"));
+        Set<String> found = MAIN.stream()
+                .map(type -> type.getPackageName().substring(ROOT.length()))
+                .filter(name -> !name.startsWith("cli"))
+                .collect(Collectors.toSet());
+
+        assertEquals(found, packages().collect(Collectors.toSet()));
+        LAUNCHER.forEach(name -> assertTrue(page.contains("`" + name + "`"), name));
     }
 
     @Test

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Sourced;
 import consul.launcher.container.CommandRunner;
-import consul.launcher.launch.LauncherContext;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.settings.Settings;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,22 +1,21 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Secret;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.SecretSettings;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Variable;
-import consul.launcher.config.Variables;
 import consul.launcher.container.CommandRunner;
-import consul.launcher.launch.LaunchPlan;
-import consul.launcher.launch.LaunchPlanner;
-import consul.launcher.launch.LauncherContext;
-import consul.launcher.launch.PlanResult;
+import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.plan.LaunchPlan;
+import consul.launcher.plan.LaunchPlanner;
+import consul.launcher.plan.PlanResult;
+import consul.launcher.settings.SecretSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Secret;
+import consul.launcher.variable.Variable;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import consul.launcher.container.DataDirectoryLock;
-import consul.launcher.launch.LaunchException;
+import consul.launcher.context.LaunchException;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Files;

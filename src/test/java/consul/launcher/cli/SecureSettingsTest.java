@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.container.CommandRunner;
 import consul.launcher.container.SetupStep;
-import consul.launcher.launch.LaunchPlan;
+import consul.launcher.plan.LaunchPlan;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.testkit.Unchecked;

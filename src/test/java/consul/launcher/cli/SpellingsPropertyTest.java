@@ -1,16 +1,14 @@
 package consul.launcher.cli;
 
-import consul.launcher.config.Part;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Settings;
-import consul.launcher.config.ValueType;
-import consul.launcher.config.Variable;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.Variables;
 import consul.launcher.testkit.ServerCertificate;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.ValueType;
+import consul.launcher.variable.Variable;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

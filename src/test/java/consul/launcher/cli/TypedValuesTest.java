@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
-import consul.launcher.config.Durations;
-import consul.launcher.config.RecoveryMode;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.protocol.Duty;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.time.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

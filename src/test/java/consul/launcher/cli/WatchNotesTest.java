@@ -2,11 +2,11 @@ package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.advice.WatchNotes;
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Diagnostics;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Settings;
-import consul.launcher.launch.WatchNotes;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Environment;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,14 +2,17 @@ package consul.launcher.command;
 
 import static consul.launcher.testkit.Unchecked.io;
 
-import consul.launcher.config.AgentSettings;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Sourced;
-import consul.launcher.config.WordSplitter;
+import consul.launcher.advice.DefinitionCheck;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.Flag;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.NetworkMode;
+import consul.launcher.settings.AgentSettings;
+import consul.launcher.text.WordSplitter;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Sourced;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A launch as tests describe it: variables, arguments, files, and the instance i-1 at 10.0.0.5 in eu-west-1a.
-final class Draft {
+public final class Draft {
 
     static final Origin ID = Origin.metadata("EC2 instance-id");
     static final Origin IP = Origin.metadata("EC2 local-ipv4");
@@ -36,7 +39,7 @@ final class Draft {
     ///     the addresses of the network interfaces, the instance's without; `card`, those of network cards;
     ///     `network`, the task's network mode; `minor`, of Consul's version; and `data=none` where the data
     ///     directory is empty
-    static Draft of(String line) {
+    public static Draft of(String line) {
         Draft draft = new Draft();
         List<String> words = WordSplitter.split(line);
         int agent = words.indexOf("agent");
@@ -58,13 +61,13 @@ final class Draft {
         return this;
     }
 
-    Draft file(Path directory, String name, String text) {
+    public Draft file(Path directory, String name, String text) {
         this.directory = directory;
         io(() -> Files.writeString(Files.createDirectories(directory).resolve(name), text));
         return this;
     }
 
-    AgentDefinition definition() {
+    public AgentDefinition definition() {
         diagnostics = new Diagnostics();
         Environment environment = new Environment(variables);
         List<Flag> addressFlags = Stream.of("CONSUL_BIND", "CONSUL_CLIENT")
@@ -79,7 +82,7 @@ final class Draft {
     }
 
     /// What is wrong, whether it stops the launch or not, one line each.
-    List<String> problems() {
+    public List<String> problems() {
         definition();
         return Stream.concat(diagnostics.problems().stream(), diagnostics.faults().stream())
                 .map(Problem::line)
@@ -109,7 +112,7 @@ final class Draft {
         return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         flags();
         return diagnostics.warnings();
     }
@@ -120,7 +123,7 @@ final class Draft {
     }
 
     /// What was said since the last call of [#definition].
-    Diagnostics diagnostics() {
+    public Diagnostics diagnostics() {
         return diagnostics;
     }
 
@@ -129,7 +132,7 @@ final class Draft {
     }
 
     /// The words between the two directories and the user's arguments, joined by spaces.
-    String derived() {
+    public String derived() {
         List<String> words = words(flags());
         return String.join(" ", words.subList(2, words.size() - arguments.size()));
     }

@@ -3,7 +3,7 @@ package consul.launcher.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Origin;
+import consul.launcher.variable.Origin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,8 @@ package consul.launcher.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.config.Origin;
+import consul.launcher.config.Flag;
+import consul.launcher.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,10 +2,10 @@ package consul.launcher.consul;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Environment;
-import consul.launcher.config.SecuritySettings;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.SecuritySettings;
 import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.variable.Environment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

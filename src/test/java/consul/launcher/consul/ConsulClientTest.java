@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.ConsulApiSettings.Address;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Problem;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
 import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.ScriptedServer;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Environment;
+import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

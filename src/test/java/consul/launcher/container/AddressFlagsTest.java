@@ -1,12 +1,11 @@
 package consul.launcher.container;
 
-import consul.launcher.config.Part;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Problem;
-import consul.launcher.config.Settings;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import consul.launcher.config.Secret;
+import consul.launcher.variable.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package consul.launcher.container;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.Problem;
+import consul.launcher.variable.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package consul.launcher.guide;
 
-import consul.launcher.config.Part;
-import consul.launcher.config.Variable;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Variable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package consul.launcher.launch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Settings;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Environment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

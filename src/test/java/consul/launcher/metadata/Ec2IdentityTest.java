@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
 import consul.launcher.http.HttpException;
 import consul.launcher.metadata.IdentityLookup.NotFound;
 import consul.launcher.metadata.IdentityLookup.Result;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,10 +9,10 @@ import static consul.launcher.metadata.MetadataMock.notFound;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Origin;
-import consul.launcher.config.Sourced;
 import consul.launcher.metadata.IdentityLookup.NotFound;
 import consul.launcher.metadata.IdentityLookup.Result;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

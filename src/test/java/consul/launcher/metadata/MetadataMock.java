@@ -1,16 +1,15 @@
 package consul.launcher.metadata;
 
-import consul.launcher.config.Part;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.MetadataSettings;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Variables;
+import consul.launcher.settings.MetadataSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.MockServers;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Part;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package consul.launcher.operator;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.context.LaunchException;
 import consul.launcher.json.Json;
-import consul.launcher.launch.LaunchException;
 import consul.launcher.protocol.Duty;
 import consul.launcher.protocol.Message;
 import consul.launcher.protocol.MessageCodec;

@@ -1,6 +1,5 @@
 package consul.launcher.testkit;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
@@ -12,6 +11,7 @@ import consul.launcher.health.HealthTracker;
 import consul.launcher.health.Timed;
 import consul.launcher.health.WakeRule;
 import consul.launcher.json.Json;
+import consul.launcher.log.Log;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.Duty;

@@ -2,14 +2,14 @@ package consul.launcher.testkit;
 
 import static consul.launcher.testkit.MockServers.reply;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Environment;
 import consul.launcher.consul.ApiLocation;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
-import consul.launcher.consul.TlsException;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
-import consul.launcher.config.LeaveMode;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.settings.LeaveMode;
 import consul.launcher.testkit.Eventually;
 import java.util.List;
 import org.junit.jupiter.api.Test;

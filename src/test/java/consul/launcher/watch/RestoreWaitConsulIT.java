@@ -2,18 +2,18 @@ package consul.launcher.watch;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.config.ConsulApiSettings;
-import consul.launcher.config.Environment;
-import consul.launcher.config.Settings;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.StateClient;
-import consul.launcher.consul.TlsException;
 import consul.launcher.datadir.NewServerMark;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.Settings;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Running;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Environment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -320,6 +322,7 @@ final class Stage implements AutoCloseable {
         servers.remove(agent);
         freeze(agent, true);
         cluster.ec2().command("terminate", "id=" + agent.spec().id() + ",after=" + seconds);
+        CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(agent::kill);
     }
 
     /// Starts the agent again on its instance, after whatever ended it.

@@ -1,7 +1,7 @@
 package consul.launcher.cli.doctor;
 
-import consul.launcher.config.Problem;
 import consul.launcher.consul.Member;
+import consul.launcher.variable.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package consul.launcher.operator.acl;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.AclClient;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.log.Log;
 import consul.launcher.operator.acl.TokenPolicy.Rules;
 import consul.launcher.operator.acl.TokenPolicy.Write;
 import consul.launcher.operator.task.Step;

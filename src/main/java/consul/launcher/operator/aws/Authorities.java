@@ -1,9 +1,9 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Variables;
-import consul.launcher.consul.Pem;
-import consul.launcher.consul.TlsException;
+import consul.launcher.settings.Variables;
+import consul.launcher.tls.Pem;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.Settings;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.settings.Settings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

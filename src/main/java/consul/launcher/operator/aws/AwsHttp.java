@@ -1,8 +1,8 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.Proxies;
-import consul.launcher.config.Settings;
 import consul.launcher.http.Http;
+import consul.launcher.settings.Proxies;
+import consul.launcher.settings.Settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

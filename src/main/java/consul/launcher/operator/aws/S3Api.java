@@ -1,9 +1,5 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.AwsRegion;
-import consul.launcher.config.Settings;
-import consul.launcher.config.SnapshotSettings.Location.Bucket;
-import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityField;
 import consul.launcher.metadata.IdentityLookup;
@@ -11,6 +7,10 @@ import consul.launcher.metadata.IdentityResolver;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsHttp.Content;
 import consul.launcher.operator.aws.AwsHttp.Limits;
+import consul.launcher.settings.AwsRegion;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.SnapshotSettings.Location.Bucket;
+import consul.launcher.variable.Sourced;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -1,6 +1,5 @@
 package consul.launcher.operator.cluster;
 
-import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
@@ -10,6 +9,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.text.InstanceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

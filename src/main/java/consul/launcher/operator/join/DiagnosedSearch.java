@@ -1,13 +1,13 @@
 package consul.launcher.operator.join;
 
-import consul.launcher.config.AgentSettings.Tag;
-import consul.launcher.config.Problem;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
 import consul.launcher.protocol.Message.Diagnosis;
+import consul.launcher.settings.AgentSettings.Tag;
+import consul.launcher.variable.Problem;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Consumer;

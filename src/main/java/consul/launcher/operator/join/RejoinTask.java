@@ -1,10 +1,10 @@
 package consul.launcher.operator.join;
 
-import consul.launcher.config.Durations;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Next;
+import consul.launcher.time.Durations;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 

@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.Problem;
+import consul.launcher.log.Log;
 import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.variable.Problem;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

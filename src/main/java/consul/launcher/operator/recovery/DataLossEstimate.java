@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.health.LogCompleteness;
+import consul.launcher.settings.RecoverySettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.DirectoryListing;
-import consul.launcher.config.FileErrors;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.datadir.DataFiles;
-import consul.launcher.datadir.HeldDirectory;
-import consul.launcher.datadir.NoFollow;
+import consul.launcher.files.DirectoryListing;
+import consul.launcher.files.FileErrors;
+import consul.launcher.files.HeldDirectory;
+import consul.launcher.files.NoFollow;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Log;
 import consul.launcher.datadir.DataFiles;
 import consul.launcher.datadir.DataFiles.DamagedFileException;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

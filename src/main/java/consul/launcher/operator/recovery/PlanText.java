@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.recovery.RecoveryPlan.DeadServer;
+import consul.launcher.text.InstanceId;
 import java.util.stream.Collectors;
 
 /// A plan in words, for the log, the audit log and `recovery plan`.

@@ -1,13 +1,13 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Durations;
-import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.cluster.OwnAgent;
 import consul.launcher.protocol.Next;
+import consul.launcher.text.InstanceId;
+import consul.launcher.time.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +19,7 @@ record Preparation(
         Evidence evidence,
         PlanVerifier verifier,
         CoverageLog coverage,
-        FoundingCheck founding) {
+        FoundingSurvey founding) {
 
     /// Short, since the server isn't ready meanwhile.
     private static final Duration FIRST_FOUNDING_PAUSE = Duration.ofSeconds(1);

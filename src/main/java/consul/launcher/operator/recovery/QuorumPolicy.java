@@ -1,6 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.InstanceId;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.datadir.RecoveryFiles;
@@ -11,6 +10,7 @@ import consul.launcher.operator.recovery.Liveness.MayLive;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
 import consul.launcher.operator.recovery.RecoveryPlan.ByHand;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.text.InstanceId;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.ConsulControl;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Next;
+import consul.launcher.settings.RecoverySettings;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ public final class QuorumTask implements Task {
         this.reporter = new RecoveryReporter(context);
         this.coverage = new CoverageLog(context.log());
         this.verifier = new PlanVerifier(context, evidence, reporter);
-        this.preparation = new Preparation(context, evidence, verifier, coverage, new FoundingCheck(context));
+        this.preparation = new Preparation(context, evidence, verifier, coverage, new FoundingSurvey(context));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.Agents;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.protocol.ConsulControl;
+import consul.launcher.settings.RecoverySettings;
 import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.function.Function;

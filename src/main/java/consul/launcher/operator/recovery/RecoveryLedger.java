@@ -1,10 +1,10 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.InstanceId;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.text.InstanceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

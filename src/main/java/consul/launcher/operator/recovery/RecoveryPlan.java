@@ -5,18 +5,15 @@ import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.PeersJson;
 import consul.launcher.datadir.RecoveryFiles;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import okio.ByteString;
 
 /// What a recovery will do: which servers are dead, by which proofs, which are left, and what is written. Every
 /// survivor makes the same plan: what was seen from here only (times, loss, directories) is in the text, but not in
@@ -75,13 +72,7 @@ record RecoveryPlan(
             core.append("log %s %d %d\n".formatted(holder.raftId(), log.lastTerm(), log.lastIndex()));
         }
         core.append(peersJson());
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(core.toString().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, 6);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return ByteString.encodeUtf8(core.toString()).sha256().substring(0, 6).hex();
     }
 
     /// The content of `raft/peers.json`, the same on every survivor.

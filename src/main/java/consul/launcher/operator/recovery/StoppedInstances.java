@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.Problem;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.variable.Problem;
 import java.util.List;
 import java.util.Optional;
 

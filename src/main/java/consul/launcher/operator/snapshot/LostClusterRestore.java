@@ -1,9 +1,6 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Sleeper;
+import consul.launcher.log.Log;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.cluster.Ec2Round;
@@ -13,6 +10,9 @@ import consul.launcher.operator.snapshot.RestorePolicy.Action;
 import consul.launcher.operator.snapshot.RestorePolicy.Restore;
 import consul.launcher.operator.snapshot.RestorePolicy.StartNew;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.Settings;
+import consul.launcher.time.Sleeper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

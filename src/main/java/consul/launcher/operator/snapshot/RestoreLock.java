@@ -1,8 +1,8 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.Sleeper;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.StateClient;
+import consul.launcher.time.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package consul.launcher.operator.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.config.FileErrors;
+import consul.launcher.files.FileErrors;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import java.io.EOFException;

@@ -1,16 +1,16 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.Log;
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.Settings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.RestoreNotice;
-import consul.launcher.consul.SnapshotCheck;
+import consul.launcher.consul.SnapshotNotice;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
 import consul.launcher.operator.cluster.Observer;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.Settings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +80,7 @@ public record SnapshotRound(
 
     /// An automatic restore is tried again soon. Advice is repeated after an interval.
     private SnapshotReport reportPending(String text) {
-        var _ = new SnapshotCheck(agent, clock).show(Instant.EPOCH, text);
+        var _ = new SnapshotNotice(agent, clock).show(Instant.EPOCH, text);
         if (settings.snapshot().restore() == RecoveryMode.AUTO) {
             return SnapshotReport.failed(text);
         }
@@ -120,13 +120,13 @@ public record SnapshotRound(
         long jitterMillis = (long) (Math.random() * MAX_JITTER * interval().toMillis());
         Instant next = newest.time().plus(interval()).plusMillis(jitterMillis);
         Instant overdue = newest.time().plus(interval().multipliedBy(2));
-        ApiAnswer<String> answer = new SnapshotCheck(agent, clock).show(overdue, "newest snapshot: " + newest);
+        ApiAnswer<String> answer = new SnapshotNotice(agent, clock).show(overdue, "newest snapshot: " + newest);
         if (answer instanceof ApiAnswer.Ok) {
             return new SnapshotReport(Optional.of(next), "");
         }
         return new SnapshotReport(
                 Optional.of(next),
-                "the age of the newest snapshot can't be shown as service " + SnapshotCheck.SERVICE + ": "
+                "the age of the newest snapshot can't be shown as service " + SnapshotNotice.SERVICE + ": "
                         + answer.describe());
     }
 

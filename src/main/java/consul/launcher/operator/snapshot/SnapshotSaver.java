@@ -1,9 +1,9 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.FileErrors;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,16 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.Durations;
-import consul.launcher.config.Log;
-import consul.launcher.config.ResourceLimits;
-import consul.launcher.config.Settings;
 import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.SnapshotCheck;
+import consul.launcher.consul.SnapshotNotice;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
 import consul.launcher.operator.cluster.Observer;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.Next;
+import consul.launcher.settings.Settings;
+import consul.launcher.time.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -105,7 +105,7 @@ public final class SnapshotTask implements Task {
 
     /// Puts the trouble into the check, which turns critical no later for that.
     private SnapshotReport showFailure(String trouble) {
-        var _ = new SnapshotCheck(agent, clock).carryOn(trouble);
+        var _ = new SnapshotNotice(agent, clock).carryOn(trouble);
         return SnapshotReport.failed(trouble);
     }
 

@@ -1,6 +1,6 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.InstanceId;
+import consul.launcher.text.InstanceId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

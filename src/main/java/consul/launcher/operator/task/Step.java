@@ -3,7 +3,7 @@ package consul.launcher.operator.task;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.config.Log;
+import consul.launcher.log.Log;
 import consul.launcher.protocol.Message.Call;
 import consul.launcher.protocol.Message.Reply;
 import consul.launcher.protocol.Need;

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Origin;
-import consul.launcher.config.Settings;
-import consul.launcher.config.Sourced;
 import consul.launcher.metadata.Identity;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
 import consul.launcher.operator.aws.LifecycleActions.Operation;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Origin;
+import consul.launcher.variable.Sourced;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

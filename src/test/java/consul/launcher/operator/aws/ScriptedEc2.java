@@ -1,12 +1,11 @@
 package consul.launcher.operator.aws;
 
-import consul.launcher.config.Part;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.config.Environment;
-import consul.launcher.config.Settings;
+import consul.launcher.settings.Settings;
 import consul.launcher.testkit.ScriptedServer;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Part;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

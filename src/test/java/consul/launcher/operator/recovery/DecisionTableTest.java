@@ -7,7 +7,6 @@ import static consul.launcher.operator.recovery.Scene.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
@@ -15,6 +14,7 @@ import consul.launcher.datadir.RecoveryFiles.PeersFile;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.settings.RecoverySettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.Sleeper;
 import consul.launcher.operator.recovery.OrderProgress.Stage;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.time.Sleeper;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

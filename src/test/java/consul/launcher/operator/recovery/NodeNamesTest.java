@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Problem;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -215,7 +215,7 @@ final class NodeNamesTest {
 
     @Test
     void tellsDoctorWhichServersWouldBlockARecovery() {
-        CoverageCheck check = new CoverageCheck(it);
+        CoverageExam check = new CoverageExam(it);
         assertEquals(Optional.of(List.of()), check.problems().toOptional());
 
         official("b");

@@ -8,16 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.Log;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.DataFiles;
-import consul.launcher.datadir.HeldDirectory;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.RecoveryFiles.PeersFile;
+import consul.launcher.files.HeldDirectory;
 import consul.launcher.health.HealthTracker;
+import consul.launcher.log.Log;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;

@@ -2,8 +2,6 @@ package consul.launcher.operator.recovery;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
@@ -20,6 +18,8 @@ import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
 import consul.launcher.operator.recovery.RecoveryLedger.ObservationSpan;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.RecoverySettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

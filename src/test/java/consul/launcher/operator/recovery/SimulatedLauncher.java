@@ -3,8 +3,6 @@ package consul.launcher.operator.recovery;
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.config.Durations;
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.datadir.RecoveryFiles;
@@ -14,6 +12,8 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.settings.RecoverySettings;
+import consul.launcher.time.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.config.RecoveryMode;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.datadir.FounderMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.settings.RecoveryMode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

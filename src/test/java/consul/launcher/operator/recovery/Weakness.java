@@ -1,6 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.config.RecoverySettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
@@ -12,6 +11,7 @@ import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.recovery.Oracle.Kind;
+import consul.launcher.settings.RecoverySettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,5 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.config.RecoveryMode;
-import consul.launcher.config.SnapshotSettings;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.ApiAnswer;
@@ -17,6 +15,8 @@ import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.cluster.Ec2Round;
 import consul.launcher.operator.cluster.OwnAgent;
 import consul.launcher.operator.snapshot.RestorePolicy.Restore;
+import consul.launcher.settings.RecoveryMode;
+import consul.launcher.settings.SnapshotSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

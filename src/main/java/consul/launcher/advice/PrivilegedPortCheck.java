@@ -1,0 +1,73 @@
+package consul.launcher.advice;
+
+import consul.launcher.command.Diagnostics;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.container.Privileges;
+import consul.launcher.context.LauncherContext;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Warns of ports such as 53 that Consul's user may not listen on. It is no error, because an image may have given
+/// the capability to Consul's binary itself.
+record PrivilegedPortCheck(LauncherContext context, Privileges user, Diagnostics diagnostics) {
+
+    /// The keys below `ports` in Consul's configuration. Each has a flag such as `-serf-lan-port`.
+    private static final List<String> PORTS =
+            List.of("dns", "http", "https", "grpc", "grpc_tls", "serf_lan", "serf_wan", "server");
+
+    private static final int FIRST_UNPRIVILEGED_BY_DEFAULT = 1024;
+
+    /// Its bit among a process's capabilities, by `linux/capability.h`.
+    private static final long NET_BIND_SERVICE = 1L << 10;
+
+    void run(ExplicitSettings explicit) {
+        for (String name : PORTS) {
+            Optional<String> port = explicit.value("-" + name.replace('_', '-') + "-port", "ports." + name);
+            if (port.isPresent() && isPrivileged(port.get()) && !consulHasCapability()) {
+                diagnostics.warn("the " + name + " port " + port.get() + " is privileged, so Consul won't start unless"
+                        + " its binary has the capability NET_BIND_SERVICE: " + remedy()
+                        + ", or use a port above 1023");
+            }
+        }
+    }
+
+    private boolean isPrivileged(String text) {
+        try {
+            int port = Integer.decode(text);
+            return port > 0 && port < FIRST_UNPRIVILEGED_BY_DEFAULT && port < firstUnprivileged();
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    /// Docker sets it to 0 in a container that has a network of its own.
+    private int firstUnprivileged() {
+        Path setting = context.proc().resolve("sys/net/ipv4/ip_unprivileged_port_start");
+        // The kernel answers only the first read of this file, so that read needs a buffer.
+        try (BufferedReader reader = Files.newBufferedReader(setting)) {
+            return Integer.parseInt(reader.readLine());
+        } catch (IOException | NumberFormatException e) {
+            return FIRST_UNPRIVILEGED_BY_DEFAULT;
+        }
+    }
+
+    private boolean consulHasCapability() {
+        if (user instanceof Privileges.Dropped consul && consul.uid() != 0) {
+            return context.settings().container().allowsPrivilegedPorts();
+        }
+        return launcherHasCapability();
+    }
+
+    private boolean launcherHasCapability() {
+        return (context.credentials().capabilities() & NET_BIND_SERVICE) != 0;
+    }
+
+    private String remedy() {
+        String variable = "set CONSUL_ALLOW_PRIVILEGED_PORTS=1";
+        return launcherHasCapability() ? variable : "start the container as root with that capability and " + variable;
+    }
+}

@@ -1,0 +1,83 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Readiness;
+import consul.launcher.context.AgentLocator;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
+public record AgentExam(Settings settings, AgentRole role, DoctorReport report) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /// @param agents the arguments of each agent that may be meant
+    public void run(List<List<String>> agents) {
+        if (!settings.problems(Part.CONSUL_API).isEmpty()) {
+            report.skipped("agent", "not asked before the settings are right");
+            return;
+        }
+        List<Problem> tokenProblems = new ArrayList<>();
+        ConsulApiSettings api = settings.consulApi().withTokenOfFile(tokenProblems::add);
+        if (!tokenProblems.isEmpty()) {
+            tokenProblems.forEach(problem -> report.problem("agent", problem.line()));
+            return;
+        }
+        try {
+            ask(new ConsulClient(AgentLocator.api(api, agents), api, TIMEOUT), agents);
+        } catch (TlsException e) {
+            report.problem("agent", String.valueOf(e.getMessage()), "correct the CONSUL_… variables");
+        }
+    }
+
+    private void ask(ConsulClient agent, List<List<String>> agents) {
+        ApiAnswer<String> answer = agent.leader();
+        if (!(answer instanceof ApiAnswer.Ok(String leader))) {
+            report.problem(
+                    "agent",
+                    answer.describe(),
+                    "start it and look at its log; if it listens elsewhere, set CONSUL_HTTP_ADDR; for HTTPS,"
+                            + " CONSUL_CACERT, and CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY if it asks for a certificate");
+            report.skipped("leader", "not known without the agent");
+            return;
+        }
+        report.ok("agent", "answers at " + agent.address());
+        if (leader.isEmpty()) {
+            report.problem(
+                    "leader",
+                    "the agent knows none",
+                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
+                            + " TCP and UDP 8301); too few servers means no quorum");
+            return;
+        }
+        Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
+        if (outOfReach.isPresent()) {
+            report.problem(
+                    "leader",
+                    outOfReach.get(),
+                    "see whether 'consul members' shows the leader alive (gossip key, TCP and UDP 8301) and TCP"
+                            + " 8300 is open to it; if so, restart this agent");
+            return;
+        }
+        report.ok("leader", leader);
+        new ClusterExam(agent, report).run(role, settings);
+        if (agents.size() == 1) {
+            checkServices(agent, agents.getFirst());
+        }
+    }
+
+    private void checkServices(ConsulClient agent, List<String> arguments) {
+        var check = new ServicesExam(agent, ExplicitSettings.of(arguments), report);
+        ExplicitSettings.dataDirectory(arguments).ifPresent(check::run);
+    }
+}

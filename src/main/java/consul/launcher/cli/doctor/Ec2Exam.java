@@ -1,0 +1,93 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.metadata.Identity;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.join.DiagnosedSearch;
+import consul.launcher.operator.recovery.StoppedInstances;
+import consul.launcher.settings.AgentSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
+import java.util.HashSet;
+import java.util.Set;
+
+/// Checks that the EC2 API may be asked, and that running instances carry the cluster's tag.
+public final class Ec2Exam {
+
+    private static final String TOPIC = "EC2 API";
+
+    private final Settings settings;
+    private final Identity identity;
+    private final DoctorReport report;
+    private final Set<Problem> reported = new HashSet<>();
+
+    public Ec2Exam(Settings settings, Identity identity, DoctorReport report) {
+        this.settings = settings;
+        this.identity = identity;
+        this.report = report;
+    }
+
+    public void run() {
+        AgentSettings agent = settings.agent();
+        if (!agent.isSet(AgentSettings.TAG_KEY) && !agent.isSet(AgentSettings.TAG_VALUE)) {
+            report.skipped(TOPIC, "not needed: TAG_KEY is not set");
+            return;
+        }
+        if (agent.tag().isEmpty()) {
+            report.skipped(TOPIC, "not asked before TAG_KEY and TAG_VALUE are both set");
+            return;
+        }
+        if (agent.region().isEmpty() && identity.region().isEmpty()) {
+            report.problem(TOPIC, "the region isn't known", "set AWS_REGION");
+            return;
+        }
+        settings.problems(Part.PROXY).forEach(this::reportOnce);
+        if (!settings.problems(Part.EC2_API).isEmpty()) {
+            report.skipped(TOPIC, "not asked before the settings are right");
+            return;
+        }
+        search(agent.tag().get());
+    }
+
+    /// A client whose problems with its settings go into the report.
+    public Ec2Client client() {
+        return new Ec2Client(settings, () -> identity, this::reportOnce);
+    }
+
+    private void reportOnce(Problem problem) {
+        if (reported.add(problem)) {
+            report.problem(TOPIC, problem);
+        }
+    }
+
+    private void search(AgentSettings.Tag tag) {
+        Ec2Client ec2 = client();
+        try {
+            switch (ec2.tagged(Ec2Client.TIMEOUT)) {
+                case AwsFailure failure -> report.problem(TOPIC, failure.message());
+                case DescribeInstancesResult.Instances instances -> {
+                    report.ok(TOPIC, "ec2:DescribeInstances is allowed at " + ec2.endpoint());
+                    countRunning(tag.key() + "=" + tag.value(), instances);
+                    StoppedInstances.problem(instances).ifPresent(problem -> report.warning("tag", problem.line()));
+                }
+            }
+        } catch (IllegalArgumentException | AwsException e) {
+            report.problem(TOPIC, String.valueOf(e.getMessage()), "correct AWS_REGION");
+        }
+    }
+
+    private void countRunning(String tag, DescribeInstancesResult.Instances instances) {
+        long running = instances.all().stream()
+                .filter(it -> it.state() == State.PENDING || it.state() == State.RUNNING)
+                .count();
+        if (running > 0) {
+            report.ok("tag", running + " running with " + tag);
+        } else {
+            report.problem("tag", DiagnosedSearch.nobodyCarries(tag));
+        }
+    }
+}

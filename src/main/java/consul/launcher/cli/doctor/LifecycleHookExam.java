@@ -1,0 +1,56 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.operator.aws.AwsFailure.AwsException;
+import consul.launcher.operator.aws.LifecycleActions;
+import consul.launcher.operator.aws.LifecycleActions.Operation;
+import consul.launcher.settings.HookSettings;
+import consul.launcher.variable.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// Checks whether the configured lifecycle hooks exist, and whether the launcher may complete them. Changes nothing.
+public record LifecycleHookExam(HookSettings hooks, LifecycleActions group) {
+
+    private static final String TRANSITION = "autoscaling:EC2_INSTANCE_";
+
+    public List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        try {
+            Map<String, String> transitions = group.hooks();
+            check(hooks.launch(), HookSettings.LAUNCH, TRANSITION + "LAUNCHING", transitions, problems);
+            check(hooks.termination(), HookSettings.TERMINATION, TRANSITION + "TERMINATING", transitions, problems);
+        } catch (AwsException e) {
+            // Only this check lists the hooks, so it is no problem if that is denied.
+            if (!e.failure.detail().equals("autoscaling:DescribeLifecycleHooks")) {
+                return List.of(new Problem(e.failure.message(), ""));
+            }
+        }
+        String hook = hooks.launch().or(hooks::termination).orElseThrow();
+        for (Operation operation : Operation.values()) {
+            try {
+                group.tryPermission(operation, hook);
+            } catch (AwsException e) {
+                problems.add(new Problem(e.failure.message(), ""));
+            }
+        }
+        return problems;
+    }
+
+    private static void check(
+            Optional<String> hook,
+            String variable,
+            String transition,
+            Map<String, String> transitions,
+            List<Problem> problems) {
+        if (hook.isEmpty() || transition.equals(transitions.get(hook.get()))) {
+            return;
+        }
+        problems.add(new Problem(
+                "the autoscaling group has no hook " + hook.get() + " for " + transition + ", only "
+                        + new TreeSet<>(transitions.keySet()),
+                "correct " + variable + ", or add the hook to the group"));
+    }
+}

@@ -1,0 +1,46 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityField;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.settings.MetadataSettings;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks that a metadata service tells which instance this is.
+public record MetadataExam(MetadataSettings settings, IdentityLookup metadata, DoctorReport report) {
+
+    /// Returns the answer, for the other checks.
+    public Identity run() {
+        if (settings.mode() == MetadataSettings.Mode.NONE) {
+            report.skipped("metadata", "not asked: CONSUL_METADATA=none");
+            return Identity.unknown();
+        }
+        Set<IdentityField> wanted = EnumSet.of(
+                IdentityField.NODE_NAME,
+                IdentityField.ADDRESS,
+                IdentityField.REGION,
+                IdentityField.NODE_META,
+                IdentityField.NETWORK_MODE);
+        return switch (metadata.find(settings, wanted)) {
+            case IdentityLookup.Found(Identity identity) -> {
+                report.ok("metadata", describe(identity));
+                yield identity;
+            }
+            case IdentityLookup.NotFound none -> {
+                report.problem("metadata", String.join("; ", none.attempts()), String.join("; or ", none.remedies()));
+                yield Identity.unknown();
+            }
+        };
+    }
+
+    private static String describe(Identity identity) {
+        return Stream.of(identity.nodeName(), identity.address(), identity.region())
+                .flatMap(Optional::stream)
+                .map(fact -> fact.value() + " (" + fact.origin().describe() + ")")
+                .collect(Collectors.joining(", "));
+    }
+}

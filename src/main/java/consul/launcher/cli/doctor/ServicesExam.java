@@ -1,0 +1,79 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.consul.AclClient;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.StateClient;
+import consul.launcher.datadir.DataFiles;
+import consul.launcher.datadir.StoredRegistrations;
+import consul.launcher.datadir.StoredRegistrations.Service;
+import consul.launcher.log.Docs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Checks that ACLs let the agent keep its services up to date in the catalog, and answer DNS. Consul only logs a
+/// refused update, and the service keeps its last state there.
+///
+/// @param explicit the running agent's settings, with those from the launcher's variables
+record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport report) {
+
+    private static final String TOPIC = "services";
+    private static final String WAY_OUT = "see \"Servers with services or DNS\" in " + Docs.page("acl.md");
+
+    void run(Path data) {
+        if (!explicit.value("acl.enabled").orElse("").equals("true")) {
+            return;
+        }
+        try {
+            List<Service> stored = new ArrayList<>(new StoredRegistrations(new DataFiles(data)).services());
+            stored.removeIf(service -> service.token().isEmpty());
+            checkTokens(stored);
+            if (explicit.defaultToken().isEmpty()) {
+                warnOfServicesWithoutToken(stored);
+                warnOfDns();
+            }
+        } catch (IOException e) {
+            report.skipped(TOPIC, "their files can't be read: " + e.getMessage());
+        }
+    }
+
+    private void checkTokens(List<Service> stored) {
+        Map<String, List<Service>> byToken = stored.stream().collect(Collectors.groupingBy(Service::token));
+        byToken.forEach((token, services) -> {
+            if (new AclClient(agent).knows(token) instanceof ApiAnswer.Ok(Boolean isKnown) && !isKnown) {
+                report.problem(
+                        TOPIC,
+                        "the cluster doesn't know the token of " + services + ", so the catalog gets no change",
+                        "register them again, as a restart of their applications does");
+            }
+        });
+    }
+
+    /// A definition in the configuration may have a token, which the API doesn't show.
+    private void warnOfServicesWithoutToken(List<Service> withToken) {
+        List<String> ids = new ArrayList<>(
+                new StateClient(agent).localServices().toOptional().orElse(List.of()));
+        withToken.forEach(service -> ids.remove(service.id()));
+        if (!ids.isEmpty()) {
+            report.warning(
+                    TOPIC,
+                    "this agent has no default token, so with the policy deny the catalog gets no change of " + ids
+                            + ", unless their definitions have a token: " + WAY_OUT);
+        }
+    }
+
+    /// Only while it isn't too late: most servers with the policy deny answer no DNS on purpose.
+    private void warnOfDns() {
+        boolean allows = explicit.value("acl.default_policy").orElse("allow").equals("allow");
+        if (allows && !explicit.has("acl.tokens.dns")) {
+            report.warning(
+                    "dns",
+                    "this agent has no default token, so with the policy deny its DNS finds nothing: " + WAY_OUT);
+        }
+    }
+}

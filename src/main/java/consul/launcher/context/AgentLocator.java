@@ -1,0 +1,127 @@
+package consul.launcher.context;
+
+import consul.launcher.config.ApiAddress;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.consul.ApiLocation;
+import consul.launcher.process.RunningAgents;
+import consul.launcher.process.RunningAgents.Agent;
+import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.ConsulApiSettings.Address;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the API and the data of the running agent, for commands such as `ready` and `recovery`.
+///
+/// One rule says which agent is meant: the one that uses `CONSUL_DATA_DIR`, or else any that runs here. A container
+/// that shares the host's process ids sees the agents of other containers too.
+public final class AgentLocator {
+
+    private static final Path PROC = Path.of("/proc");
+
+    private AgentLocator() {}
+
+    /// The address in the settings, else the first that an agent's arguments lead to, else Consul's default.
+    public static Address api(ConsulApiSettings settings, List<List<String>> agents) {
+        return location(settings, agents).current();
+    }
+
+    /// The same for an agent that may not listen yet.
+    public static ApiLocation location(ConsulApiSettings settings, List<List<String>> agents) {
+        if (settings.address().isPresent()) {
+            return ApiLocation.fixed(settings.address().get());
+        }
+        for (List<String> arguments : agents) {
+            Optional<ApiAddress> api = ApiAddress.of(ExplicitSettings.of(arguments), settings.requiresTls());
+            if (api.isPresent() && api.get().isTemplate()) {
+                var search = new ApiSearch(PROC, agent -> isDefinedBy(agent, arguments), settings.requiresTls());
+                return new ApiLocation(api.get().atLoopback(), search::find);
+            }
+            Optional<Address> literal = api.flatMap(ApiAddress::literal);
+            if (literal.isPresent()) {
+                return ApiLocation.fixed(literal.get());
+            }
+        }
+        return ApiLocation.fixed(new Address.Tcp(settings.requiresTls(), "127.0.0.1", ConsulApiSettings.PORT));
+    }
+
+    /// For the operator: the address that the launcher has told it, else that of the agent with this data directory.
+    public static ApiLocation locationByData(ConsulApiSettings settings, Path data) {
+        if (settings.address().isPresent()) {
+            return ApiLocation.fixed(settings.address().get());
+        }
+        var search = new ApiSearch(PROC, agent -> uses(agent, data), settings.requiresTls());
+        List<List<String>> agents = RunningAgents.all(PROC).stream()
+                .filter(search.isMeant())
+                .map(Agent::arguments)
+                .toList();
+        return new ApiLocation(api(settings, agents), search::find);
+    }
+
+    /// Arguments that `doctor` has planned may differ from the running agent's, so the data directory counts too.
+    private static boolean isDefinedBy(Agent agent, List<String> arguments) {
+        if (agent.arguments().equals(arguments)) {
+            return true;
+        }
+        Optional<Path> data = ExplicitSettings.dataDirectory(arguments);
+        return data.isPresent() && uses(agent, data.get());
+    }
+
+    /// The same for a command that replaces the whole state of a cluster: refuses to choose among several agents.
+    public static Address onlyApi(ConsulApiSettings settings, List<List<String>> agents) {
+        if (settings.address().isEmpty() && agents.size() > 1) {
+            throw new LaunchException(
+                    LaunchException.FAILED,
+                    agents.size() + " agents run here: set CONSUL_HTTP_ADDR to the address of the one that is meant");
+        }
+        return api(settings, agents);
+    }
+
+    /// The arguments of each agent that may be meant.
+    public static List<List<String>> running(LauncherContext context) {
+        return candidates(configured(context), context.proc()).stream()
+                .map(Agent::arguments)
+                .toList();
+    }
+
+    /// The process of the agent that is meant; empty if there is none, or if that can't be told.
+    public static Optional<Agent> process(LauncherContext context) {
+        List<Agent> agents = candidates(configured(context), context.proc());
+        return agents.size() == 1 ? Optional.of(agents.getFirst()) : Optional.empty();
+    }
+
+    /// The data directory of the agent that is meant, if a launcher keeps its files there. `CONSUL_DATA_DIR` if there
+    /// is no such directory, or more than one.
+    public static Path dataDirectory(LauncherContext context) {
+        return dataDirectory(configured(context), context.proc());
+    }
+
+    public static Path dataDirectory(Path configured, Path proc) {
+        Set<Path> found = new HashSet<>();
+        for (Agent agent : candidates(configured, proc)) {
+            Optional<Path> data = ExplicitSettings.dataDirectory(agent.arguments());
+            if (data.isPresent() && Files.isDirectory(data.get().resolve("launcher"))) {
+                found.add(data.get());
+            }
+        }
+        return found.size() == 1 ? found.iterator().next() : configured;
+    }
+
+    private static List<Agent> candidates(Path configured, Path proc) {
+        List<Agent> all = RunningAgents.all(proc);
+        List<Agent> own = all.stream().filter(agent -> uses(agent, configured)).toList();
+        return own.isEmpty() ? all : own;
+    }
+
+    public static boolean uses(Agent agent, Path data) {
+        Optional<Path> named = ExplicitSettings.dataDirectory(agent.arguments());
+        return named.isPresent() && agent.means(named.get(), data);
+    }
+
+    private static Path configured(LauncherContext context) {
+        return context.settings().container().dataDirectory().value();
+    }
+}

@@ -1,0 +1,73 @@
+package consul.launcher.plan;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import consul.launcher.command.ConsulVersion;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.SecuritySettings;
+import consul.launcher.settings.SecuritySettings.AclDefault;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Reading;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Turns ACLs on, for `CONSUL_ACL_POLICY` and `CONSUL_ACL_MANAGEMENT_TOKEN`.
+record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
+
+    void plan() {
+        Reading<AclDefault> given = settings.environment().readEitherForm(Variables.CONSUL_ACL_POLICY);
+        AclDefault policy = draft.value(given).orElse(AclDefault.DENY);
+        draft.set("acl.enabled", true);
+        draft.set("acl.default_policy", TextNode.valueOf(policy.name().toLowerCase(Locale.ROOT)));
+        setRecoveryToken();
+        if (draft.agent().isServer()) {
+            planServer();
+        } else {
+            draft.warnIfOnClient(Variables.CONSUL_ACL_MANAGEMENT_TOKEN);
+        }
+        boolean hasAgentToken =
+                draft.has(Variables.CONSUL_ACL_AGENT_TOKEN) || draft.agent().sets("acl.tokens.agent");
+        if (policy == AclDefault.DENY && !hasAgentToken) {
+            draft.diagnostics()
+                    .warn("ACLs deny by default, so this agent can't register itself: set CONSUL_ACL_AGENT_TOKEN");
+        }
+    }
+
+    private void setRecoveryToken() {
+        String key = hasOldNames() ? "acl.tokens.agent_master" : "acl.tokens.agent_recovery";
+        Optional<String> token = settings.security().recoveryToken();
+        if (token.isPresent() && !draft.agent().sets(key)) {
+            draft.setSecret(key, token.get(), Variables.CONSUL_ACL_AGENT_TOKEN);
+        }
+    }
+
+    private void planServer() {
+        SecuritySettings security = settings.security();
+        if (!security.serversUseDefaultToken()) {
+            // It creates that token all the same.
+            draft.diagnostics()
+                    .problems()
+                    .addAll(security.read(Variables.CONSUL_ACL_DEFAULT_TOKEN).problems());
+        }
+        if (!security.hasManagementToken()) {
+            draft.diagnostics()
+                    .warn(
+                            "this server creates no token: set CONSUL_ACL_MANAGEMENT_TOKEN, unless the cluster has its tokens");
+        }
+        Optional<String> management = draft.value(security.read(Variables.CONSUL_ACL_MANAGEMENT_TOKEN));
+        if (management.isEmpty()) {
+            return;
+        }
+        String key = hasOldNames() ? "acl.tokens.master" : "acl.tokens.initial_management";
+        draft.setSecret(key, management.get(), Variables.CONSUL_ACL_MANAGEMENT_TOKEN);
+        if (settings.container().mode() == ContainerSettings.Mode.EXEC) {
+            draft.diagnostics()
+                    .warn("with CONSUL_LAUNCHER_MODE=exec nobody creates the agent's and the default token:"
+                            + " unset it on the servers");
+        }
+    }
+
+    private boolean hasOldNames() {
+        return version.isBefore(1, 11);
+    }
+}

@@ -1,0 +1,186 @@
+package consul.launcher.plan;
+
+import consul.launcher.advice.AgentAdvice;
+import consul.launcher.advice.DefinitionCheck;
+import consul.launcher.advice.FeatureCheck;
+import consul.launcher.command.AgentCommandBuilder;
+import consul.launcher.command.AgentDefinition;
+import consul.launcher.command.ConsulVersion;
+import consul.launcher.command.Diagnostics;
+import consul.launcher.command.Discovery;
+import consul.launcher.command.Host;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.Flag;
+import consul.launcher.container.AddressFlags;
+import consul.launcher.container.ConfigFile;
+import consul.launcher.container.ContainerCommand;
+import consul.launcher.container.GeneratedConfig;
+import consul.launcher.container.NetworkInterfaces;
+import consul.launcher.container.Privileges;
+import consul.launcher.container.SetupPlanner;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.process.ExecCommand;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Sourced;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Plans `agent …`, whose command line the launcher completes.
+final class AgentPlanner {
+
+    private static final List<String> PROGRAM = List.of("consul", "agent");
+
+    private final LauncherContext context;
+    private final Settings settings;
+    private final IdentityLookup metadata;
+    private final List<String> arguments;
+    private final Findings findings;
+    private final Diagnostics diagnostics;
+    private final ContainerPlanner container;
+    private final NetworkInterfaces interfaces;
+
+    AgentPlanner(LauncherContext context, IdentityLookup metadata, ContainerCommand command, Findings findings) {
+        this.context = context;
+        this.settings = context.settings();
+        this.metadata = metadata;
+        this.arguments = command.flags();
+        this.findings = findings;
+        this.diagnostics = findings.diagnostics();
+        this.container = new ContainerPlanner(context, command, findings);
+        this.interfaces = new NetworkInterfaces(context.runner());
+    }
+
+    PlanResult plan() {
+        // What the user asks for.
+        List<Flag> addressFlags = addressFlags();
+        AgentDefinition given = readDefinition(addressFlags);
+        new DefinitionCheck(given, diagnostics).run();
+        GeneratedConfig generated = new SecretsPlanner(context, given, diagnostics).plan();
+        var agent = new AgentDefinition(given.variables(), given.explicit().withGenerated(generated.settings()));
+        Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
+        Settings cluster = settings.with(discovery.implied());
+        if (!agent.wanted().isEmpty()) {
+            diagnostics.problems().addAll(settings.problems(Part.METADATA));
+        }
+        new FeatureCheck(cluster, diagnostics).run(agent);
+
+        // What the container needs for it.
+        Privileges user = container.user();
+        ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
+        Path data = location.directory();
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
+
+        // Which instance this is. Asked even after a problem, so that all problems come at once.
+        Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent);
+        if (findings.hasProblems()) {
+            return findings.refuse(agent.role(), data, discovery);
+        }
+        Identity identity = NewServer.tell(instance, agent.role(), data, context);
+
+        // The command line.
+        List<String> servers = new ConsulSearch(cluster, identity, context.runner())
+                .serversToPass(discovery, diagnostics, context.log());
+        var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
+        List<Flag> flags = builder.build(directoryFlags(setup));
+
+        // What the user should know about it.
+        var advice = new AgentAdvice(agent, user, diagnostics);
+        advice.give(context, cluster, data, generated.secrets());
+        advice.giveOnDerivedFlags(settings);
+
+        return new LaunchPlan(
+                /* startsAgent= */ true,
+                agent.role(),
+                data,
+                settings.container().mode(),
+                PROGRAM,
+                flags,
+                user,
+                setup.steps(),
+                execution(user, flags),
+                identity,
+                discovery,
+                diagnostics.notes(),
+                diagnostics.faults(),
+                diagnostics.warnings(),
+                agent.refusalToRejoin(data, context.clock().instant()));
+    }
+
+    private List<Flag> addressFlags() {
+        AddressFlags addresses = AddressFlags.of(settings.container(), interfaces);
+        findings.add(LaunchProblem.Kind.CONTAINER, addresses.interfaceProblems());
+        diagnostics.problems().addAll(addresses.syntaxProblems());
+        diagnostics.notes().addAll(addresses.notices());
+        return addresses.flags().stream()
+                .map(words -> new Flag(words.value(), words.origin()))
+                .toList();
+    }
+
+    /// Reads the configuration as it will be after the set-up.
+    private AgentDefinition readDefinition(List<Flag> addressFlags) {
+        Path directory = settings.container().configDirectory().value();
+        Optional<String> localJson = settings.container().localConfig();
+        if (localJson.isEmpty() && ConfigFile.isOwn(directory.resolve(ContainerSettings.LOCAL_CONFIG_FILE))) {
+            // The set-up removes the file that an earlier start wrote.
+            localJson = Optional.of("");
+        }
+        return new AgentDefinition(
+                settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
+    }
+
+    private Host host(Path data, List<String> foundServers) {
+        // If the file can't be checked, assume that it exists.
+        boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
+        return new Host(
+                interfaces::has,
+                interfaces::isOnCard,
+                hasNodeId,
+                hostName(),
+                data,
+                foundServers,
+                () -> ConsulVersion.askOrCurrent(context.runner()));
+    }
+
+    /// The name that Consul takes without `-node`; empty if it can't be read.
+    private String hostName() {
+        try {
+            return Files.readString(context.proc().resolve("sys/kernel/hostname"))
+                    .strip();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private List<Flag> directoryFlags(SetupPlanner.Plan setup) {
+        List<Flag> flags = new ArrayList<>();
+        directoryFlag("-data-dir", settings.container().dataDirectory(), setup).ifPresent(flags::add);
+        directoryFlag("-config-dir", settings.container().configDirectory(), setup)
+                .ifPresent(flags::add);
+        return flags;
+    }
+
+    private Optional<Flag> directoryFlag(String name, Sourced<Path> directory, SetupPlanner.Plan setup) {
+        String obstacle = setup.withheld().get(name);
+        if (obstacle != null) {
+            diagnostics.note(name + " not passed, since this agent can do without: " + obstacle);
+            return Optional.empty();
+        }
+        return Optional.of(new Flag(List.of(name + "=" + directory.value()), directory.origin()));
+    }
+
+    /// @param flags end with the user's arguments
+    private ExecCommand execution(Privileges user, List<Flag> flags) {
+        List<String> words = new ArrayList<>(PROGRAM);
+        words.addAll(Flag.wordsOf(flags));
+        List<String> added = words.subList(0, words.size() - arguments.size());
+        return ContainerPlanner.execution(user, added, arguments);
+    }
+}

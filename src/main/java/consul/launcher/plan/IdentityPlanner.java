@@ -1,0 +1,56 @@
+package consul.launcher.plan;
+
+import consul.launcher.command.AgentDefinition;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityField;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.metadata.TerminationNotices;
+import consul.launcher.settings.Settings;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
+import java.util.EnumSet;
+import java.util.List;
+
+/// Asks the metadata service for what an agent's launch needs.
+///
+/// @param settings with the tag that the agent's own configuration implies
+record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings findings) {
+
+    /// The identity is unknown if the service doesn't answer, or if its settings are wrong.
+    Identity find(AgentDefinition agent) {
+        if (!settings.problems(Part.METADATA).isEmpty()) {
+            return Identity.unknown();
+        }
+        return switch (metadata.find(settings.metadata(), agent.wanted())) {
+            case IdentityLookup.Found(Identity found) -> lacksInstanceId(agent, found) ? withInstanceId(found) : found;
+            case IdentityLookup.NotFound failure -> {
+                var problem = new Problem("can't find out who this instance is", String.join("; ", failure.remedies()));
+                findings.add(LaunchProblem.Kind.METADATA, List.of(problem));
+                findings.diagnostics().warnings().addAll(failure.attempts());
+                yield Identity.unknown();
+            }
+        };
+    }
+
+    /// A tagged server needs the node metadata `instance-id` even if its flags needed nothing from EC2. The other
+    /// servers know its instance by it when they recover a quorum.
+    private boolean lacksInstanceId(AgentDefinition agent, Identity identity) {
+        boolean isTaggedServer = agent.isServer() && settings.agent().tag().isPresent();
+        boolean isKnown =
+                identity.nodeName().isPresent() || identity.instanceId().isPresent();
+        return isTaggedServer && !isKnown;
+    }
+
+    /// Asks EC2 once. The start goes on without an answer.
+    private Identity withInstanceId(Identity identity) {
+        if (!TerminationNotices.isPossible(settings.metadata())) {
+            return identity;
+        }
+        var wanted = EnumSet.of(IdentityField.NODE_NAME, IdentityField.NODE_META);
+        if (metadata.find(settings.metadata().tryingOnce(), wanted) instanceof IdentityLookup.Found(Identity found)) {
+            return new Identity(
+                    found.nodeName(), identity.address(), found.region(), found.nodeMeta(), found.networkMode());
+        }
+        return identity;
+    }
+}

@@ -1,0 +1,90 @@
+package consul.launcher.plan;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.command.Discovery;
+import consul.launcher.command.SecretMasker;
+import consul.launcher.config.Flag;
+import consul.launcher.container.Privileges;
+import consul.launcher.container.SetupStep;
+import consul.launcher.metadata.Identity;
+import consul.launcher.process.ExecCommand;
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.variable.Problem;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Everything that a launch will do, decided but not done.
+///
+/// @param role the agent's; empty if it only prints its help
+/// @param program the words before the flags: `consul agent`, or the whole command where the launcher adds none
+/// @param flags the agent's; empty where the launcher adds none
+/// @param steps what is changed first
+/// @param execution what is run in the end
+/// @param identity of this instance, as far as it was asked for
+/// @param discovery how the agent finds its cluster
+/// @param settingsWarnings what probably isn't meant, or won't work
+/// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
+public record LaunchPlan(
+        boolean startsAgent,
+        Optional<AgentRole> role,
+        Path dataDirectory,
+        ContainerSettings.Mode mode,
+        List<String> program,
+        List<Flag> flags,
+        Privileges privileges,
+        List<SetupStep> steps,
+        ExecCommand execution,
+        Identity identity,
+        Discovery discovery,
+        List<String> notes,
+        List<Problem> faults,
+        List<String> settingsWarnings,
+        Optional<String> refusalToRejoin)
+        implements PlanResult {
+
+    @Override
+    public List<LaunchProblem> problems() {
+        return List.of();
+    }
+
+    @Override
+    public LaunchPlan orThrow() {
+        return this;
+    }
+
+    /// All warnings, for the log and for `plan`.
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(settingsWarnings);
+        faults.forEach(fault -> warnings.add(fault.line()));
+        refusalToRejoin.ifPresent(warnings::add);
+        return warnings;
+    }
+
+    /// Whether it is an agent whose data outlives it.
+    public boolean keepsData() {
+        return role.isPresent() && role.get() != AgentRole.DEV;
+    }
+
+    /// What follows `agent` on the command line of an agent.
+    public List<String> agentArguments() {
+        List<String> words = execution.words();
+        return words.subList(words.indexOf("agent") + 1, words.size());
+    }
+
+    /// The program as people may see it: secrets masked, words with spaces in quotes.
+    public String shownProgram() {
+        return shown(SecretMasker.words(program));
+    }
+
+    public static String shown(List<String> words) {
+        return words.stream().map(LaunchPlan::quoted).collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String word) {
+        boolean needsQuotes = word.isEmpty() || word.chars().anyMatch(c -> c <= ' ' || c == '"' || c == '\'');
+        return needsQuotes ? "'" + word + "'" : word;
+    }
+}

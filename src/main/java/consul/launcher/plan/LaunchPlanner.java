@@ -1,0 +1,59 @@
+package consul.launcher.plan;
+
+import consul.launcher.advice.VariableNames;
+import consul.launcher.command.Diagnostics;
+import consul.launcher.container.ContainerCommand;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Part;
+import consul.launcher.variable.Problem;
+import consul.launcher.variable.Variable;
+import java.io.IOException;
+import java.util.List;
+
+/// Decides what a launch does: which command, as whom, with which flags, and what is changed before. Reads files and
+/// asks the metadata service, but changes nothing.
+public record LaunchPlanner(LauncherContext context, IdentityLookup metadata) {
+
+    public LaunchPlanner(LauncherContext context) {
+        this(context, context.metadata());
+    }
+
+    /// @param arguments the container's
+    public PlanResult plan(List<String> arguments) {
+        ContainerCommand command = ContainerCommand.parse(arguments, this::help);
+        Findings findings = new Findings();
+        // A mistake in an agent's settings stops no other command.
+        if (command.startsAgent()) {
+            Settings settings = context.settings();
+            checkContainer(settings, findings.diagnostics());
+            findings.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
+        }
+        return switch (command.kind()) {
+            case AGENT -> new AgentPlanner(context, metadata, command, findings).plan();
+            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent();
+            case CONSUL, OTHER -> new GivenCommandPlanner(context, command, findings).planOther();
+        };
+    }
+
+    private static void checkContainer(Settings settings, Diagnostics diagnostics) {
+        for (Problem problem : settings.problems(Part.CONTAINER)) {
+            Variable<?> variable = problem.variable().orElseThrow();
+            if (variable.equals(Variables.CONSUL_STOP_TIMEOUT) || variable.equals(Variables.CONSUL_DATA_DIR_WAIT)) {
+                diagnostics.fault(problem);
+            } else {
+                diagnostics.problems().add(problem);
+            }
+        }
+    }
+
+    private String help(String word) {
+        try {
+            return context.runner().run(List.of("consul", "--help", word)).output();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package consul.launcher.plan;
+
+import static consul.launcher.settings.Variables.CONSUL_TLS_CA;
+import static consul.launcher.settings.Variables.CONSUL_TLS_CERT;
+import static consul.launcher.settings.Variables.CONSUL_TLS_KEY;
+import static consul.launcher.settings.Variables.CONSUL_TLS_VERIFY;
+
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import consul.launcher.command.ConsulVersion;
+import consul.launcher.command.Diagnostics;
+import consul.launcher.config.ExplicitSettings;
+import consul.launcher.container.GeneratedConfig;
+import consul.launcher.context.LauncherContext;
+import consul.launcher.settings.SecuritySettings.TlsVerify;
+import consul.launcher.tls.CertificateCheck;
+import consul.launcher.variable.Environment;
+import consul.launcher.variable.Secret;
+import consul.launcher.variable.Variable;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Turns TLS on, for the `CONSUL_TLS_…` variables. Servers share one certificate, and sign those of the clients.
+final class TlsPlanner {
+
+    private static final int HTTPS_PORT = 8501;
+
+    private final ConfigDraft draft;
+    private final CertificateCheck check;
+    private final Path directory;
+
+    /// Before Consul 1.12 the keys are at the top level, not below `tls`.
+    private final boolean hasFlatKeys;
+
+    TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft) {
+        Path config = context.settings().container().configDirectory().value();
+        this.draft = draft;
+        Diagnostics diagnostics = draft.diagnostics();
+        boolean refusesSha1 = !version.isBefore(1, 12);
+        this.check = new CertificateCheck(
+                context.clock().instant(), refusesSha1, diagnostics.problems()::add, diagnostics::warn);
+        this.directory = config.toAbsolutePath().resolve(GeneratedConfig.TLS_DIRECTORY);
+        this.hasFlatKeys = version.isBefore(1, 12);
+    }
+
+    static boolean isAskedFor(Environment environment) {
+        return Stream.of(CONSUL_TLS_CA, CONSUL_TLS_CERT, CONSUL_TLS_KEY, CONSUL_TLS_VERIFY)
+                .anyMatch(environment::hasEitherForm);
+    }
+
+    void plan() {
+        int earlierProblems = draft.diagnostics().problems().size();
+        Optional<Secret> bundle = passFile(CONSUL_TLS_CA, "ca_file", GeneratedConfig.AUTHORITY);
+        List<X509Certificate> authorities = bundle.map(check::authorities).orElse(List.of());
+        if (draft.agent().isServer()) {
+            planServer(authorities);
+        } else {
+            planClient();
+        }
+        if (draft.diagnostics().problems().size() > earlierProblems) {
+            // The files fit each other, so a rotation replaces all of them or none.
+            draft.config().tlsFiles().clear();
+        }
+    }
+
+    private void planServer(List<X509Certificate> authorities) {
+        require(CONSUL_TLS_CA, "ca_file");
+        require(CONSUL_TLS_CERT, "cert_file");
+        require(CONSUL_TLS_KEY, "key_file");
+        Optional<Secret> certificate = passFile(CONSUL_TLS_CERT, "cert_file", GeneratedConfig.CERTIFICATE);
+        Optional<Secret> key = passFile(CONSUL_TLS_KEY, "key_file", GeneratedConfig.KEY);
+        if (certificate.isPresent() && key.isPresent()) {
+            check.server(certificate.get(), key.get(), serverName(), authorities);
+        }
+        TlsVerify verify = draft.value(draft.environment().readEitherForm(CONSUL_TLS_VERIFY))
+                .orElse(TlsVerify.ALL);
+        verifyOutgoing(verify != TlsVerify.NONE);
+        draft.set(hasFlatKeys ? "verify_incoming_rpc" : "tls.internal_rpc.verify_incoming", verify == TlsVerify.ALL);
+        draft.set("auto_encrypt.allow_tls", true);
+        draft.set("ports.https", IntNode.valueOf(HTTPS_PORT));
+    }
+
+    private void planClient() {
+        Stream.of(CONSUL_TLS_CERT, CONSUL_TLS_KEY, CONSUL_TLS_VERIFY).forEach(draft::warnIfOnClient);
+        if (!draft.has(CONSUL_TLS_CA)) {
+            return;
+        }
+        verifyOutgoing(true);
+        boolean hasOtherCertificate =
+                draft.agent().sets("cert_file") || draft.agent().sets("auto_config.enabled");
+        if (!hasOtherCertificate) {
+            draft.set("auto_encrypt.tls", true);
+        }
+    }
+
+    private void verifyOutgoing(boolean isOn) {
+        String prefix = hasFlatKeys ? "" : "tls.internal_rpc.";
+        draft.set(prefix + "verify_outgoing", isOn);
+        draft.set(prefix + "verify_server_hostname", isOn);
+    }
+
+    private void require(Variable<String> variable, String key) {
+        if (!draft.has(variable) && !draft.agent().sets(key)) {
+            draft.diagnostics()
+                    .problems()
+                    .add(variable.problem(
+                            "is not set, but other CONSUL_TLS_… variables are",
+                            "give a server CONSUL_TLS_CA, CONSUL_TLS_CERT and CONSUL_TLS_KEY"));
+        }
+    }
+
+    /// Plans a variable's file, and the key that names it. Empty if the variable is unset, wrong or overruled.
+    private Optional<Secret> passFile(Variable<String> variable, String key, String fileName) {
+        if (!draft.takes(key, variable)) {
+            return Optional.empty();
+        }
+        Optional<String> text = draft.value(draft.environment().readEitherForm(variable));
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        var file = new Secret(
+                fileName, text.get(), draft.environment().formOf(variable).name());
+        draft.config().tlsFiles().add(file);
+        draft.set(
+                hasFlatKeys ? key : "tls.defaults." + key,
+                TextNode.valueOf(directory.resolve(fileName).toString()));
+        return Optional.of(file);
+    }
+
+    /// The name that agents expect in a server's certificate. Empty if a file that may set it can't be read.
+    private Optional<String> serverName() {
+        ExplicitSettings explicit = draft.agent().explicit();
+        if (!explicit.isComplete()) {
+            return Optional.empty();
+        }
+        String datacenter = explicit.value("-datacenter", "datacenter").orElse("dc1");
+        String domain = explicit.value("-domain", "domain").orElse("consul").replaceFirst("[.]$", "");
+        return Optional.of(("server." + datacenter + "." + domain).toLowerCase(Locale.ROOT));
+    }
+}

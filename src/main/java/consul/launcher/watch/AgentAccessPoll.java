@@ -1,0 +1,132 @@
+package consul.launcher.watch;
+
+import consul.launcher.consul.AclClient;
+import consul.launcher.consul.AclRule;
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.health.Feature;
+import consul.launcher.log.Log;
+import consul.launcher.settings.Variables;
+import java.util.List;
+import java.util.Set;
+
+/// Checks after the start that the agent which answers is the launcher's own, and that the token has the ACL rules
+/// for the configured features. Repeated until both hold, with growing pauses, since Consul logs each refusal.
+final class AgentAccessPoll {
+
+    /// An agent that has just started may not have written its node id yet.
+    private static final int POLLS_TO_WRITE_NODE_ID = 3;
+
+    private static final int POLLS_PER_MINUTE = 12;
+
+    private enum Phase {
+        UNCHECKED,
+        /// Another agent answers.
+        FOREIGN,
+        /// Only the token's rules are left to check.
+        IDENTIFIED,
+        DONE
+    }
+
+    private final Set<Feature> features;
+    private final ConsulClient agent;
+    private final Log log;
+    private final PollBackoff backoff = new PollBackoff(POLLS_PER_MINUTE, 5 * POLLS_PER_MINUTE);
+
+    private int foreignAnswers;
+    private Phase phase;
+    private boolean hadProblem;
+
+    AgentAccessPoll(Set<Feature> features, ConsulClient agent, Log log) {
+        this.features = features;
+        this.agent = agent;
+        this.phase = features.isEmpty() ? Phase.DONE : Phase.UNCHECKED;
+        this.log = log.withoutRepetitions();
+    }
+
+    /// False while another agent answers in the place of the own one.
+    boolean isOwnAgent() {
+        return phase != Phase.FOREIGN;
+    }
+
+    /// @param isReady until then the servers may not know the token, nor this server, if its log is behind
+    void poll(AgentStatus status, boolean isReady) {
+        boolean knowsTokens = isReady && status.hasLeader();
+        if (!isDue(status, knowsTokens) || backoff.skipsPoll()) {
+            return;
+        }
+        ApiAnswer<AgentSelf> self = agent.self();
+        if (self instanceof ApiAnswer.Foreign) {
+            foundAnotherAgent(self);
+            return;
+        }
+        phase = Phase.IDENTIFIED;
+        if (!knowsTokens) {
+            return;
+        }
+        if (self instanceof ApiAnswer.Ok && agent.hasAclsOff()) {
+            finish();
+        } else {
+            checkRules(self instanceof ApiAnswer.Ok(AgentSelf known) ? known.nodeName() : "");
+        }
+    }
+
+    private boolean isDue(AgentStatus status, boolean knowsTokens) {
+        return switch (phase) {
+            case UNCHECKED, FOREIGN -> status.leader() instanceof ApiAnswer.Ok;
+            case IDENTIFIED -> knowsTokens;
+            case DONE -> false;
+        };
+    }
+
+    private void foundAnotherAgent(ApiAnswer<AgentSelf> answer) {
+        phase = Phase.FOREIGN;
+        foreignAnswers++;
+        if (foreignAnswers >= POLLS_TO_WRITE_NODE_ID) {
+            warn(answer.describe()
+                    + ": the launcher won't make it leave, join or recover: correct or unset CONSUL_HTTP_ADDR");
+        }
+    }
+
+    /// An answer that tells nothing about rules, as without ACLs, ends the check too.
+    private void checkRules(String node) {
+        ApiAnswer<Set<AclRule>> answer = agent.lacking(Feature.rules(features), node);
+        if (answer instanceof ApiAnswer.Denied && awaitsAgentToken()) {
+            backoff.failed();
+            return;
+        }
+        if (answer instanceof ApiAnswer.Denied) {
+            warn(Feature.withUnknownToken(features) + ": " + Feature.REMEDY);
+            return;
+        }
+        if (answer instanceof ApiAnswer.Ok(Set<AclRule> lacking) && !lacking.isEmpty()) {
+            warn(Feature.withoutRules(features, lacking) + ": " + Feature.REMEDY);
+            return;
+        }
+        finish();
+    }
+
+    /// Whether the leader has yet to create the agent's token. [TokenPoll] warns if that takes too long.
+    private boolean awaitsAgentToken() {
+        if (!agent.security().managesAcls()) {
+            return false;
+        }
+        var answer = new AclClient(agent).unknown(List.of(Variables.CONSUL_ACL_AGENT_TOKEN));
+        return !answer.equals(new ApiAnswer.Ok<>(List.of()));
+    }
+
+    private void finish() {
+        phase = Phase.DONE;
+        if (hadProblem) {
+            log.info("the agent is this launcher's own, and its token has the rules that are needed");
+        }
+    }
+
+    private void warn(String problem) {
+        backoff.failed();
+        hadProblem = true;
+        log.warn(problem);
+    }
+}

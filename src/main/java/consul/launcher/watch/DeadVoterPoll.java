@@ -1,0 +1,80 @@
+package consul.launcher.watch;
+
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.RaftServer;
+import consul.launcher.log.Docs;
+import consul.launcher.log.Log;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// Says what to do, once for each outage, when a server has no leader because too many of its voters are gone. Asks
+/// only Consul, so it works without EC2 and with quorum recovery off.
+final class DeadVoterPoll {
+
+    /// Polls without a leader come every second, and an ordinary election takes up to 20 s.
+    private static final int POLLS_BETWEEN_CHECKS = 20;
+
+    private final ConsulClient agent;
+    private final BooleanSupplier isLockedOut;
+    private final Log log;
+
+    private int pollsWithoutLeader;
+    private boolean warned;
+
+    /// @param isLockedOut whether a voter was seen to have a leader
+    DeadVoterPoll(ConsulClient agent, BooleanSupplier isLockedOut, Log log) {
+        this.isLockedOut = isLockedOut;
+        this.agent = agent;
+        this.log = log;
+    }
+
+    void poll(AgentStatus status) {
+        if (status.hasLeader()) {
+            pollsWithoutLeader = 0;
+            warned = false;
+            return;
+        }
+        pollsWithoutLeader++;
+        if (warned || pollsWithoutLeader % POLLS_BETWEEN_CHECKS != 0) {
+            return;
+        }
+        if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)
+                && agent.self() instanceof ApiAnswer.Ok(AgentSelf self)) {
+            check(self.raftServers(), members);
+        }
+    }
+
+    private void check(List<RaftServer> servers, List<Member> members) {
+        List<RaftServer> voters = servers.stream().filter(RaftServer::voter).toList();
+        List<String> missing = new ArrayList<>();
+        for (RaftServer voter : voters) {
+            if (!isAlive(voter, members)) {
+                missing.add(voter.address());
+            }
+        }
+        int alive = voters.size() - missing.size();
+        if (missing.isEmpty() || alive > voters.size() / 2) {
+            return;
+        }
+        if (isLockedOut.getAsBoolean()) {
+            // The voters are missing only from this server's gossip pool.
+            return;
+        }
+        warned = true;
+        log.warn("no leader can be elected with only " + alive + " of " + voters.size() + " voters alive; missing: "
+                + String.join(", ", missing) + ": start the missing servers again with their data; if they are gone"
+                + " for good, keep this server's data and recover the quorum: see 'consul-launcher recovery status'"
+                + " and \"No leader: what to do\" in " + Docs.page("recovery.md"));
+    }
+
+    private static boolean isAlive(RaftServer voter, List<Member> members) {
+        return members.stream()
+                .filter(Member::isLiveServer)
+                .anyMatch(member -> member.id().orElse("").equals(voter.id()));
+    }
+}

@@ -1,0 +1,158 @@
+package consul.launcher.watch;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Readiness;
+import consul.launcher.consul.RestoreNotice;
+import consul.launcher.datadir.NewServerMark;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.log.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Decides at each poll whether the agent is ready, logs changes, and keeps the [ReadyFile].
+final class ReadinessPoll {
+
+    private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
+
+    /// Limits how late it is noticed that the same leader can be reached again.
+    private static final int MAX_SKIPPED_POLLS = 10;
+
+    private final WatchedAgent agent;
+    private final ReadyFile file;
+    private final FoundingWait founding;
+    private final RestoreWait restore;
+    private final Log changes;
+    private final Log failures;
+
+    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private String lastLeader = "";
+    private volatile boolean ready;
+    private volatile Optional<AgentCondition> obstacle = Optional.empty();
+    private RestoreNotice.Sight notice = RestoreNotice.Sight.NONE;
+    private boolean leaderWasSlow;
+    private boolean stopped;
+
+    ReadinessPoll(WatchedAgent agent, ReadyFile file, Log log) {
+        this.agent = agent;
+        this.file = file;
+        this.founding = new FoundingWait(agent, log);
+        NewServerMark mark = new NewServerMark(agent.files().data());
+        this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
+        this.changes = log.withoutRepetitions();
+        this.failures = log.withoutRepetitions();
+    }
+
+    /// @param isLogBehind whether this server's raft log is far behind the leader's
+    void poll(AgentStatus status, boolean isLogBehind) {
+        obstacle = status.hasLeader() ? findObstacle(isLogBehind) : Optional.empty();
+        String leader = status.knownLeader().orElse("");
+        if (ready || !leader.equals(lastLeader)) {
+            backoff.reset();
+        }
+        lastLeader = leader;
+        boolean wasReady = ready;
+        ready = check(status);
+        if (ready) {
+            changes.info("ready: the agent knows a leader");
+        } else if (wasReady && !status.hasLeader()) {
+            changes.info("not ready: the agent knows no leader any more");
+        }
+        writeFile();
+    }
+
+    /// See [RestoreWait#announce].
+    boolean announceRestore() {
+        return restore.announce();
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    /// Why a server that has a leader isn't ready, where no single look at the agent would show that.
+    Optional<AgentCondition> obstacle() {
+        return obstacle;
+    }
+
+    boolean wasLeaderSlow() {
+        return leaderWasSlow;
+    }
+
+    /// Deletes the file for good. For any thread.
+    synchronized void stop() {
+        stopped = true;
+        writeFile();
+    }
+
+    private Optional<AgentCondition> findObstacle(boolean isLogBehind) {
+        founding.poll();
+        if (isLogBehind) {
+            return Optional.of(AgentCondition.LOG_BEHIND);
+        }
+        return founding.isOver() ? Optional.empty() : Optional.of(AgentCondition.FOUNDING);
+    }
+
+    private boolean check(AgentStatus status) {
+        if (!status.hasLeader()) {
+            restore.pollWithoutLeader();
+            return false;
+        }
+        if (!ready && isAnotherAgent()) {
+            return false;
+        }
+        restore.poll();
+        if (!restore.isOver()) {
+            return false;
+        }
+        if (obstacle.isPresent()) {
+            changes.info("not ready: " + obstacle.get().text());
+            return false;
+        }
+        return reaches(status.knownLeader().orElseThrow()) && !isClientBeforeRestore();
+    }
+
+    /// A ready client needn't ask again once it got an answer: it loses its leader before it gets to a new cluster.
+    private boolean isClientBeforeRestore() {
+        boolean hasAnswer = ready && notice != RestoreNotice.Sight.TOKEN_UNKNOWN;
+        if (hasAnswer || agent.profile().role() != AgentRole.CLIENT) {
+            return false;
+        }
+        notice = new RestoreNotice(agent.client()).find(ready ? Duration.ZERO : RestoreNotice.DELAY);
+        boolean isPending = notice == RestoreNotice.Sight.POSTED;
+        if (isPending) {
+            changes.info("not ready: " + RestoreNotice.TEXT);
+        }
+        return isPending;
+    }
+
+    /// Consul logs each failed read as an error, so a leader that stays out of reach is tried less and less often.
+    private boolean reaches(String leader) {
+        if (backoff.skipsPoll()) {
+            return false;
+        }
+        long start = System.nanoTime();
+        Optional<String> problem = Readiness.problemReaching(agent.client(), leader);
+        leaderWasSlow = System.nanoTime() - start >= SLOW_ANSWER.toNanos();
+        if (problem.isPresent()) {
+            backoff.failed();
+            changes.info("not ready: " + problem.get());
+        }
+        return problem.isEmpty();
+    }
+
+    /// Another agent on the host's network answers until Consul has noticed that its ports are taken.
+    private boolean isAnotherAgent() {
+        return agent.profile().role() != AgentRole.DEV && agent.client().nodeId() instanceof ApiAnswer.Foreign;
+    }
+
+    private synchronized void writeFile() {
+        try {
+            file.set(ready && !stopped);
+        } catch (IOException e) {
+            failures.warn("can't update the ready file, so health checks will ask the agent: " + e);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package consul.launcher.watch;
+
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.AutopilotServer;
+import consul.launcher.health.Health;
+import consul.launcher.health.Timed;
+import consul.launcher.log.Log;
+import consul.launcher.metadata.TerminationNotices;
+import consul.launcher.protocol.Duty;
+import java.time.Duration;
+import java.util.List;
+
+/// Asks the metadata service whether the instance is being terminated, and then has the agent leave.
+final class TerminationPoll {
+
+    /// Half a minute between two requests to a service that doesn't answer still sees a Spot notice in time.
+    private static final int MAX_SKIPPED_POLLS = 6;
+
+    private final WatchedAgent agent;
+    private final Runnable whenInstanceEnds;
+    private final Log announcements;
+    private final Log failures;
+    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+
+    private volatile Timed<Health.Instance> instance;
+
+    TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, Log log) {
+        this.agent = agent;
+        this.whenInstanceEnds = whenInstanceEnds;
+        this.announcements = log.withoutRepetitions();
+        this.failures = log.withoutRepetitions();
+        this.instance = new Timed<>(Health.Instance.RUNNING, agent.clock().instant());
+    }
+
+    Timed<Health.Instance> instance() {
+        return instance;
+    }
+
+    boolean isTerminating() {
+        return instance.state() == Health.Instance.TERMINATING;
+    }
+
+    void poll() {
+        if (agent.notices().isPresent() && !isTerminating() && !backoff.skipsPoll()) {
+            ask(agent.notices().get());
+        }
+        if (isTerminating() && isTimeToLeave()) {
+            // At each poll, since a leave that would cost the quorum now may be possible later.
+            whenInstanceEnds.run();
+        }
+    }
+
+    private void ask(TerminationNotices notices) {
+        switch (notices.check()) {
+            case TerminationNotices.NoNotice none -> {
+                backoff.reset();
+                enter(none.inService() ? Health.Instance.IN_SERVICE : Health.Instance.RUNNING);
+            }
+            case TerminationNotices.Notice notice -> {
+                announcements.warn("EC2 announces: " + notice.description());
+                if (notice.isFinal()) {
+                    enter(Health.Instance.TERMINATING);
+                }
+            }
+            case TerminationNotices.Failed failed -> {
+                backoff.failed();
+                failures.warn("can't ask EC2 whether this instance goes away: " + String.join("; ", failed.attempts()));
+            }
+        }
+    }
+
+    private void enter(Health.Instance state) {
+        instance = instance().update(state, agent.clock().instant());
+    }
+
+    /// Only a termination hook gives a server the time to wait for its turn.
+    private boolean isTimeToLeave() {
+        if (!agent.profile().has(Duty.TERMINATION_HOOK)) {
+            return true;
+        }
+        Duration waited = Duration.between(instance.since(), agent.clock().instant());
+        boolean isLeader = agent.client().self() instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader();
+        if (isLeader && LeavePolicy.leaderWaits(waited)) {
+            return false;
+        }
+        List<AutopilotServer> servers =
+                agent.client().autopilotHealth().toOptional().orElse(List.of());
+        return !LeavePolicy.waitsForReplacement(servers, waited);
+    }
+}

@@ -1,0 +1,71 @@
+package consul.launcher.watch;
+
+import consul.launcher.consul.AclClient;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.health.Health;
+import consul.launcher.log.Log;
+import consul.launcher.settings.Variables;
+import consul.launcher.variable.Variable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// Asks whether the cluster knows the agent's and the default token, where variables turn ACLs on. An agent with an
+/// unknown token is ready, but registers nothing.
+final class TokenPoll {
+
+    private static final List<Variable<String>> TOKENS =
+            List.of(Variables.CONSUL_ACL_AGENT_TOKEN, Variables.CONSUL_ACL_DEFAULT_TOKEN);
+
+    /// Limits how long the tokens are gone after a restore. The leader answers from its own memory.
+    private static final Duration LEADER_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    private final AclClient acl;
+    private final boolean isOn;
+    private final Log log;
+
+    private Instant lastCheck = Instant.MIN;
+    private Optional<Instant> missingSince = Optional.empty();
+
+    TokenPoll(ConsulClient agent, Log log) {
+        this.acl = new AclClient(agent);
+        this.isOn = agent.security().managesAcls();
+        this.log = log.withoutRepetitions();
+    }
+
+    /// Returns since when a token is missing.
+    ///
+    /// @param isLogBehind such a server may lack tokens that the cluster has
+    Optional<Instant> poll(Health health, boolean isLogBehind) {
+        if (isOn && !isLogBehind && isDue(health)) {
+            check(health.now());
+        }
+        return missingSince;
+    }
+
+    /// A new leader gets one interval to create the tokens.
+    private boolean isDue(Health health) {
+        Duration interval = health.leader().state() == Health.Leader.SELF ? LEADER_INTERVAL : INTERVAL;
+        Instant from = Collections.max(List.of(lastCheck, health.leader().since()));
+        return health.hasLeader() && !health.now().isBefore(from.plus(interval));
+    }
+
+    private void check(Instant now) {
+        lastCheck = now;
+        if (!(acl.unknown(TOKENS) instanceof ApiAnswer.Ok(List<Variable<String>> unknown))) {
+            return;
+        }
+        if (unknown.isEmpty()) {
+            missingSince.ifPresent(_ -> log.info("the cluster knows this agent's tokens now"));
+            missingSince = Optional.empty();
+            return;
+        }
+        log.warn(AclClient.problemOfUnknown(unknown.getFirst()).line());
+        missingSince = Optional.of(missingSince.orElse(now));
+    }
+}

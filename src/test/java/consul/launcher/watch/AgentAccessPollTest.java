@@ -1,0 +1,96 @@
+package consul.launcher.watch;
+
+import static consul.launcher.testkit.MockServers.reply;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.command.AgentRole;
+import consul.launcher.health.Feature;
+import consul.launcher.process.SupervisorListener.Way;
+import consul.launcher.protocol.Duty;
+import consul.launcher.settings.LeaveMode;
+import consul.launcher.testkit.Eventually;
+import java.nio.file.Files;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class AgentAccessPollTest extends WithWatch {
+
+    /// `CONSUL_HTTP_ADDR` leads to another agent.
+    @ParameterizedTest
+    @EnumSource(
+            value = LeaveMode.class,
+            names = {"AUTO", "ALWAYS"})
+    void doesNothingToAnotherAgentThanItsOwnAndSaysItOnce(LeaveMode setting) {
+        features = EnumSet.allOf(Feature.class);
+        duties.add(Duty.QUORUM);
+
+        ownNodeId = "another";
+        agent.state = "Leader";
+        AgentWatch watch = watch(AgentRole.SERVER, setting);
+        awaitPolls(30);
+        assertTrue(Files.notExists(ready()), "ready by another agent's leader");
+        announceTheEndOfAServerThatMayLeave();
+        awaitNotice();
+        watch.decide(ways::add);
+        Eventually.until("the decision", () -> ways.contains(Way.SIGNAL));
+        watch.beforeStopSignal();
+
+        assertEquals(0, asked("/v1/agent/leave") + asked("/v1/operator/raft/transfer-leader"));
+        assertEquals(List.of(), operators.causes());
+        log.assertHas("is not the one that this launcher started: its node id is id-1");
+        assertEquals(1, log.count("won't make it leave"), log::toString);
+    }
+
+    /// Learnt in the first polls, not in the incident.
+    @Test
+    void saysWhichFeatureLacksWhichRuleAndWhenItIsMended() {
+        features = EnumSet.complementOf(EnumSet.of(Feature.SNAPSHOTS));
+        agent.keys.put(AUTHORIZE, allowed(true, false, false, true));
+        watch(AgentRole.SERVER);
+        awaitLog("the launcher's token lacks rules: ");
+        log.assertHas("leaving at the end of the instance needs agent = \"write\";"
+                + " quorum recovery needs node = \"read\";"
+                + " finding lost servers by their tag needs agent = \"write\", node = \"read\":"
+                + " set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE");
+
+        agent.keys.put(AUTHORIZE, allowed(true, true, true, true));
+        awaitLog("its token has the rules that are needed");
+        long asked = asked(AUTHORIZE);
+        awaitPolls(70);
+        assertEquals(asked, asked(AUTHORIZE), "idle again");
+        assertEquals(1, log.count("lacks rules"), log::toString);
+    }
+
+    @Test
+    void saysThatConsulDoesNotKnowTheToken() {
+        features = EnumSet.of(Feature.RECOVERY);
+        agent.next.put(AUTHORIZE, reply(403, "ACL not found"));
+        watch(AgentRole.SERVER);
+        awaitLog("Consul doesn't know the launcher's token: quorum recovery");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, '[{\"Allow\": true}]'", "404, ''", "401, ACL support disabled", "500, oops"})
+    void saysNothingOfRulesWhereNothingIsKnownOfThem(int status, String body) {
+        features = EnumSet.of(Feature.RECOVERY);
+        agent.next.put(AUTHORIZE, reply(status, body));
+        watch(AgentRole.SERVER);
+        awaitPolls(3);
+        assertEquals(1, asked(AUTHORIZE));
+        assertFalse(log.has("[WARN]"), log::toString);
+    }
+
+    private static String allowed(boolean agentRead, boolean agentWrite, boolean nodeRead, boolean operatorRead) {
+        return Stream.of(agentRead, agentWrite, nodeRead, operatorRead)
+                .map(allow -> "{\"Resource\":\"x\",\"Access\":\"y\",\"Allow\":" + allow + "}")
+                .collect(Collectors.joining(",", "[", "]"));
+    }
+}
