@@ -15,10 +15,15 @@ import java.util.function.Function;
 /// The agents by their HTTP APIs.
 ///
 /// @param opener makes the client for another agent at an address, which is a literal without brackets
-public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) implements Agents {
+/// @param asksForLeader whether a report has the agent's leader, which takes a second request
+public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener, boolean asksForLeader) implements Agents {
 
     /// Bounds sockets and memory where thousands of instances carry the tag.
     private static final int MAX_AT_ONCE = 64;
+
+    public ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) {
+        this(own, opener, /* asksForLeader= */ true);
+    }
 
     @Override
     public ApiAnswer<String> leader() {
@@ -74,11 +79,14 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
         return Map.copyOf(answers);
     }
 
-    private static ApiAnswer<AgentReport> report(ConsulClient agent) {
+    private ApiAnswer<AgentReport> report(ConsulClient agent) {
         return agent.self().then(self -> withLeader(self, agent));
     }
 
-    private static ApiAnswer<AgentReport> withLeader(AgentSelf self, ConsulClient agent) {
+    private ApiAnswer<AgentReport> withLeader(AgentSelf self, ConsulClient agent) {
+        if (!asksForLeader) {
+            return new ApiAnswer.Ok<>(AgentReport.of(self, ""));
+        }
         return agent.leader().then(leader -> new ApiAnswer.Ok<>(AgentReport.of(self, leader)));
     }
 }

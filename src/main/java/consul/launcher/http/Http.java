@@ -167,7 +167,8 @@ public final class Http {
         OkHttpClient limited = client.newBuilder()
                 .connectTimeout(pause)
                 .readTimeout(pause)
-                .writeTimeout(pause)
+                // A request without a body never waits for room, and each timeout wakes okio's watchdog.
+                .writeTimeout(request.body() == null ? Duration.ZERO : pause)
                 .callTimeout(total)
                 .eventListener(progress)
                 .build();

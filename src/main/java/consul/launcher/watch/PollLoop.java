@@ -57,8 +57,9 @@ final class PollLoop {
         this.access = new AgentAccessPoll(agent.features(), client, log);
         this.tokens = new TokenPoll(client, log);
         this.snapshotService = new SnapshotService(client);
-        this.tracker = new HealthTracker(
-                agent.profile(), new ConsulAgents(client, client::at), agent.files(), agent.clock(), log);
+        // Each poll has asked for the leader already.
+        Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
+        this.tracker = new HealthTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
     }
 
     /// Polls until [#stop] is called.

@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.settings.Variables;
+
 import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.consul.AgentReport;
@@ -49,7 +51,7 @@ final class Scene {
     private final List<LeaderSeen> leaders = new ArrayList<>();
     private RecoverySettings settings = new RecoverySettings(
             RecoveryMode.AUTO,
-            RecoverySettings.DEFAULT_CONFIRMATION,
+            Variables.CONSUL_QUORUM_RECOVERY_CONFIRM.defaultValue(),
             RecoverySettings.DEFAULT_MAX_LOSS,
             Optional.of("consul=test"));
     private RecoveryLedger ledger = new RecoveryLedger(
