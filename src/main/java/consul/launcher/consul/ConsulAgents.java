@@ -16,7 +16,8 @@ import java.util.function.Function;
 ///
 /// @param opener makes the client for another agent at an address, which is a literal without brackets
 /// @param asksForLeader whether a report has the agent's leader, which takes a second request
-public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener, boolean asksForLeader) implements Agents {
+public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener, boolean asksForLeader)
+        implements Agents {
 
     /// Bounds sockets and memory where thousands of instances carry the tag.
     private static final int MAX_AT_ONCE = 64;

@@ -1,6 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.consul.AgentStatus;
+import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.health.Feature;

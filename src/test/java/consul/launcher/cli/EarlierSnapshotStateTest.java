@@ -10,19 +10,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What an earlier release kept about snapshots in the data directory opens whole.
 final class EarlierSnapshotStateTest {
 
-    @Test
-    void readsSinceWhenAServerIsNewAndWhenASnapshotIsDue(@TempDir Path data) throws IOException {
-        EarlierRelease.copy("f3ecaa7/new-server", data);
+    @ParameterizedTest
+    @CsvSource({
+        "f3ecaa7/new-server, 2026-12-25T01:27:54.052Z, 2026-12-25T01:28:09.746Z",
+        "b7f0af3/new-server, 2026-12-25T22:48:44.226Z, 2026-12-25T22:49:15.022Z"
+    })
+    void readsSinceWhenAServerIsNewAndWhenASnapshotIsDue(String state, Instant since, Instant due, @TempDir Path data)
+            throws IOException {
+        EarlierRelease.copy(state, data);
 
         SnapshotReport report = SnapshotReport.read(new RecoveryFiles(data));
 
-        assertEquals(new SnapshotReport(Optional.of(Instant.parse("2026-12-25T01:28:09.746Z")), ""), report);
-        assertEquals(Optional.of(Instant.parse("2026-12-25T01:27:54.052Z")), new NewServerMark(data).read());
+        assertEquals(new SnapshotReport(Optional.of(due), ""), report);
+        assertEquals(Optional.of(since), new NewServerMark(data).read());
     }
 }

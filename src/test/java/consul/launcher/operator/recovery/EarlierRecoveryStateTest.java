@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
+import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.testkit.EarlierRelease;
 import consul.launcher.testkit.RecordedLog;
@@ -39,7 +40,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start"})
+    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start", "b7f0af3/start"})
     void readsEveryFactOfTheLedgerAndWritesItTheSameWay(String state) throws IOException {
         RecoveryLedger ledger = LedgerFile.read(open(state)).asOf(LATER);
 
@@ -60,7 +61,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"f103fcc/start, 91a1f1b87cee", "f3ecaa7/start, 4a8a92dffc03"})
+    @CsvSource({"f103fcc/start, 91a1f1b87cee", "f3ecaa7/start, 4a8a92dffc03", "b7f0af3/start, ce7c677efe66"})
     void readsOwnerAndPlanAndContinuesTheAuditLog(String state, String hash) throws IOException {
         RecoveryFiles files = open(state);
 
@@ -74,7 +75,13 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"f103fcc/copy, COPY", "f103fcc/write, WRITE", "f103fcc/start, START", "f3ecaa7/start, START"})
+    @CsvSource({
+        "f103fcc/copy, COPY",
+        "f103fcc/write, WRITE",
+        "f103fcc/start, START",
+        "f3ecaa7/start, START",
+        "b7f0af3/start, START"
+    })
     void showsAndTakesBackARecoveryThatWasCutOff(String state, String step) throws IOException {
         RecoveryFiles files = open(state);
         String status = new RecoveryStatus(files, () -> LATER).directory();
@@ -90,7 +97,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f103fcc/copy", "f103fcc/write", "f103fcc/start", "f3ecaa7/start"})
+    @ValueSource(strings = {"f103fcc/copy", "f103fcc/write", "f103fcc/start", "f3ecaa7/start", "b7f0af3/start"})
     void startsWithAPeersJsonThatAPersonWroteAfterwards(String state) throws IOException {
         RecoveryFiles files = open(state);
         Files.writeString(data.resolve("raft/peers.json"), "[]");
@@ -103,7 +110,8 @@ final class EarlierRecoveryStateTest {
     @ParameterizedTest
     @CsvSource({
         "f103fcc/start, 9c43676a-5465-6995-057b-5563dfd82636",
-        "f3ecaa7/start, 6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636"
+        "f3ecaa7/start, 6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636",
+        "b7f0af3/start, e31086f5-b8c5-a0b2-a7b0-6e01894fc5b7"
     })
     void keepsAPlanThatConsulTookInForItsVerification(String state, String voter) throws IOException {
         RecoveryFiles files = open(state);
@@ -128,6 +136,29 @@ final class EarlierRecoveryStateTest {
                 new RecoveryStatus(files, () -> LATER)
                         .last(OutageReport.read(files))
                         .strip());
+    }
+
+    @Test
+    void readsEveryMemberOfAReportInJson() throws IOException {
+        RecoveryFiles files = open("b7f0af3/start");
+        String written = Files.readString(files.path(RecoveryFiles.REPORT));
+
+        OutageReport.read(files).orElseThrow().write(files);
+
+        assertEquals(written, Files.readString(files.path(RecoveryFiles.REPORT)));
+    }
+
+    /// It rested on heartbeats, so it may be later than the last entry of the log.
+    @ParameterizedTest
+    @ValueSource(strings = {"f3ecaa7/start", "b7f0af3/start"})
+    void boundsNoLossByTheMarkOfCompleteness(String state) throws IOException {
+        RecoveryFiles files = open(state);
+        LedgerFile ledger = new LedgerFile(files, said.log());
+
+        ledger.load(LATER);
+
+        assertEquals(Optional.empty(), ledger.get().completeAt());
+        assertEquals(Optional.empty(), CompleteMark.read(files));
     }
 
     /// The hash names the backup and the mark of a fatal plan, and servers of two releases must agree on it.

@@ -1,7 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.settings.Variables;
-
 import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.consul.AgentReport;
@@ -22,6 +20,7 @@ import consul.launcher.operator.recovery.RecoveryLedger.ObservationSpan;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.settings.RecoveryMode;
 import consul.launcher.settings.RecoverySettings;
+import consul.launcher.settings.Variables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,11 +9,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The store of snapshots that an earlier release wrote opens whole.
 final class EarlierStoreTest {
@@ -21,13 +19,14 @@ final class EarlierStoreTest {
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void fill() {
-        EarlierRelease.copy("f3ecaa7/store", directory);
-    }
-
-    @Test
-    void listsEverySnapshot() throws IOException {
+    @ParameterizedTest
+    @CsvSource({
+        "f3ecaa7/store, 2026-12-25T01:28:30Z, 1502, 1.8.7, 1e5b3adfb648e2d9",
+        "b7f0af3/store, 2026-12-25T22:50:03Z, 880, 1.23.0, d93db2dc2baa4d96"
+    })
+    void listsEverySnapshot(String store, Instant time, long index, String version, String checksum)
+            throws IOException {
+        EarlierRelease.copy(store, directory);
         List<String> names = Files.readAllLines(directory.resolve("names"));
         for (String name : names) {
             Files.createFile(directory.resolve(name));
@@ -39,13 +38,14 @@ final class EarlierStoreTest {
                 names.reversed(),
                 listed.stream().map(it -> it.name().toString()).toList());
         assertEquals(
-                new SnapshotName(Instant.parse("2026-12-25T01:28:30Z"), "dc1", 1502, "1.8.7", "1e5b3adfb648e2d9"),
+                new SnapshotName(time, "dc1", index, version, checksum),
                 listed.getFirst().name());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ClusterMarker.OWNER, ClusterMarker.CLAIMS})
-    void readsTheMarkersAndWritesThemTheSameWay(String name) throws IOException {
+    @CsvSource({"f3ecaa7/store, cluster", "f3ecaa7/store, restore", "b7f0af3/store, cluster"})
+    void readsTheMarkersAndWritesThemTheSameWay(String store, String name) throws IOException {
+        EarlierRelease.copy(store, directory);
         Optional<String> text = new FileSnapshotStore(directory).readText(name);
 
         List<ClusterMarker> markers = ClusterMarker.read(text);
