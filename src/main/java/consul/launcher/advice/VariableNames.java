@@ -54,7 +54,6 @@ public final class VariableNames {
             Map.entry("ACL_INITIAL_MANAGEMENT_TOKEN", Variables.CONSUL_ACL_MANAGEMENT_TOKEN),
             Map.entry("INITIAL_MANAGEMENT_TOKEN", Variables.CONSUL_ACL_MANAGEMENT_TOKEN),
             Map.entry("ACL_BOOTSTRAP_TOKEN", Variables.CONSUL_ACL_MANAGEMENT_TOKEN),
-            Map.entry("BOOTSTRAP_TOKEN", Variables.CONSUL_ACL_MANAGEMENT_TOKEN),
             Map.entry("TLS_ENABLED", Variables.CONSUL_TLS_CA),
             Map.entry("ENABLE_TLS", Variables.CONSUL_TLS_CA),
             Map.entry("TLS_CA_CERT", Variables.CONSUL_TLS_CA),

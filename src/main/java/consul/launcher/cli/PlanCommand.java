@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import consul.launcher.context.LaunchException;
+
 import consul.launcher.command.SecretMasker;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.config.Flag;
@@ -10,7 +12,6 @@ import consul.launcher.context.LauncherContext;
 import consul.launcher.log.UrlMasker;
 import consul.launcher.plan.LaunchPlan;
 import consul.launcher.plan.LaunchPlanner;
-import consul.launcher.plan.LaunchProblem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,9 +53,8 @@ record PlanCommand(LauncherContext context) {
     /// would start, since `plan` is the gate before a deployment.
     private int show(List<String> arguments, Function<LaunchPlan, String> format) {
         LaunchPlan plan = new LaunchPlanner(context).plan(arguments).orThrow();
-        int exitCode = context.print(format.apply(plan));
-        plan.faults().forEach(fault -> context.log().error(fault.line()));
-        return plan.faults().isEmpty() ? exitCode : LaunchProblem.Kind.SETTINGS.exitCode();
+        LaunchException.throwIfAny(plan.faults());
+        return context.print(format.apply(plan));
     }
 
     private static String text(LaunchPlan plan) {

@@ -37,7 +37,6 @@ final class PlanGateTest {
 
         assertEquals(78, exitCode);
         line.err.assertHas(variable);
-        line.out.assertHas("\"argv\"");
         PlannedAgent.of(home, variables).starts().says(variable);
     }
 }
