@@ -1,13 +1,12 @@
 package consul.launcher.cli;
 
-import consul.launcher.context.LaunchException;
-
 import consul.launcher.command.SecretMasker;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.config.Flag;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
+import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.log.UrlMasker;
 import consul.launcher.plan.LaunchPlan;
