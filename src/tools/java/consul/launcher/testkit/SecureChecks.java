@@ -71,7 +71,8 @@ public record SecureChecks(LocalCluster cluster, String managementToken) {
 
     private String shownBy(LocalAgent agent) {
         StringBuilder shown = new StringBuilder(agent.log());
-        shown.append(cluster.ask(agent, "plan", "agent").exits(0));
+        String role = "-server=" + (agent.spec().role() == LocalAgent.Role.SERVER);
+        shown.append(cluster.ask(agent, "plan", "agent", role).exits(0));
         agent.processes("consul").forEach(process -> shown.append(process.info()));
         for (Path file :
                 Unchecked.tree(Path.of(String.valueOf(agent.environment().get("CONSUL_CONFIG_DIR"))))) {
