@@ -99,6 +99,7 @@ final class DoctorCommand {
     private void checkData(LaunchPlan plan, Identity identity, List<List<String>> running) {
         DataExam data = new DataExam(plan, report);
         data.checkOwner(identity);
+        data.checkDamage();
         if (running.isEmpty()) {
             data.checkStart();
         }

@@ -93,6 +93,15 @@ final class DoctorTest {
         assertEquals("", line.err.toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"node-id, list-peers", "serf/local.keyring, delete it"})
+    void namesAFileOfConsulThatAPowerLossHasEmptied(String name, String remedy) throws IOException {
+        Files.createDirectory(home.resolve("data/serf"));
+        Files.createFile(home.resolve("data").resolve(name));
+
+        assertProblem("data", name + " is empty", remedy);
+    }
+
     /// `HOME` is the test's directory, and `-` unsets a variable.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

@@ -1,4 +1,4 @@
-/// The checks of `doctor`. Each looks at one thing, changes nothing, and writes its lines to the [DoctorReport].
+/// The parts of `doctor`. Each looks at one thing, changes nothing, and writes its lines to the [DoctorReport].
 @NullMarked
 package consul.launcher.cli.doctor;
 
