@@ -66,6 +66,7 @@ final class HelpCommand implements Callable<Integer> {
         all.addSubcommand(CommandParser.of(new HealthCommand(context)));
         all.addSubcommand(CommandParser.of(new ReadyCommand(context)));
         all.addSubcommand(CommandParser.of(new WaitCommand(context)));
+        all.addSubcommand(CommandParser.of(new StatusCommand(context)));
         all.addSubcommand(unparsed(
                 "doctor",
                 "[agent ARGS…]",

@@ -57,6 +57,7 @@ final class Launcher {
             // The words are the launcher's own, and picocli parses them.
             case "ready" -> new ReadyCommand(context).run(words);
             case "health" -> new HealthCommand(context).run(words);
+            case "status" -> new StatusCommand(context).run(words);
             case "wait" -> new WaitCommand(context).run(words);
             case "recovery" -> new RecoveryCommand(context).run(words);
             case "snapshot" -> new SnapshotCommand(context).run(words);

@@ -37,7 +37,12 @@ public final class SnapshotNotice {
 
     /// Shows the check with the latest time that any server has shown, and as critical if none has.
     public ApiAnswer<String> carryOn(String note) {
-        return service.inCatalog().then(entries -> show(latestOverdue(entries), note));
+        return overdueAt().then(overdue -> show(overdue, note));
+    }
+
+    /// The latest time that any server has shown; the epoch if none has.
+    public ApiAnswer<Instant> overdueAt() {
+        return service.inCatalog().map(SnapshotNotice::latestOverdue);
     }
 
     /// Removes the service from a former leader as soon as the present one has it. A leader that takes no snapshots

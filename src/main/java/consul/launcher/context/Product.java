@@ -5,8 +5,8 @@ import java.util.Set;
 /// The launcher's version and the names of its commands, for messages.
 public final class Product {
 
-    private static final Set<String> COMMANDS =
-            Set.of("run", "plan", "ready", "wait", "doctor", "recovery", "snapshot", "version", "help");
+    private static final Set<String> COMMANDS = Set.of(
+            "run", "plan", "ready", "health", "wait", "status", "doctor", "recovery", "snapshot", "version", "help");
 
     private Product() {}
 

@@ -27,6 +27,8 @@ import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.MetadataSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
+import consul.launcher.status.StatusLine;
+import consul.launcher.status.VitalsProbe;
 import consul.launcher.time.SteadyClock;
 import consul.launcher.variable.Part;
 import consul.launcher.variable.Sourced;
@@ -89,6 +91,7 @@ final class AgentWatchFactory {
                 files,
                 healthFile,
                 notices(identity),
+                statusLine(client, files),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
                 pause,
                 new Dispatcher(operatorCommand(location, identity, clock), pause, clock, log),
@@ -127,6 +130,14 @@ final class AgentWatchFactory {
                 givenNodeId().orElse(""),
                 clock.origin());
         return OperatorCommand.of(Session.available(settings.environment()), assignment);
+    }
+
+    private Optional<StatusLine> statusLine(ConsulClient client, RecoveryFiles files) {
+        if (role != AgentRole.SERVER) {
+            return Optional.empty();
+        }
+        var probe = new VitalsProbe(settings, client, files, context.clock());
+        return settings.environment().value(Variables.CONSUL_STATUS_LOG).map(mark -> new StatusLine(mark, probe, log));
     }
 
     private Optional<TerminationNotices> notices(Identity identity) {

@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +75,11 @@ public final class Log {
 
     public void error(String message) {
         write(Level.ERROR, message);
+    }
+
+    /// Writes the status line, which is JSON in either form of the log.
+    public void status(String mark, Map<String, Long> figures) {
+        out.writeStatus(mark, figures);
     }
 
     private void write(Level level, String text) {

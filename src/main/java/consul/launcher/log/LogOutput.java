@@ -2,6 +2,8 @@ package consul.launcher.log;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.json.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -9,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.slf4j.event.Level;
 
@@ -47,17 +50,26 @@ final class LogOutput {
         textLines.accept(level, padding + MODULE + ": " + message);
     }
 
+    void writeStatus(String mark, Map<String, Long> figures) {
+        ObjectNode line = Json.newObject().put("@level", "info").put("@message", "status");
+        line.put("@module", MODULE).put("@timestamp", now()).put("mark", mark);
+        figures.forEach(line::put);
+        jsonLines.accept(Level.INFO, line.toString());
+    }
+
+    private static String now() {
+        return DateTimeFormatter.ofPattern(JSON_TIME).format(Instant.now().atOffset(ZoneOffset.UTC));
+    }
+
     /// Uses a generator, since a tree would load Jackson's serializers before Consul starts.
     private static String asJson(Level level, String message) {
-        String time =
-                DateTimeFormatter.ofPattern(JSON_TIME).format(Instant.now().atOffset(ZoneOffset.UTC));
         StringWriter line = new StringWriter();
         try (JsonGenerator object = new JsonFactory().createGenerator(line)) {
             object.writeStartObject();
             object.writeStringField("@level", level.name().toLowerCase(Locale.ROOT));
             object.writeStringField("@message", message);
             object.writeStringField("@module", MODULE);
-            object.writeStringField("@timestamp", time);
+            object.writeStringField("@timestamp", now());
             object.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

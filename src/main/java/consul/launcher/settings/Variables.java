@@ -192,6 +192,10 @@ public final class Variables {
             .remedy("set it to a time of at least 10s, for example 15m")
             .addTo(ALL);
 
+    public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
+            .meaning("servers only: turns [the status line](alarms.md#the-status-line) on, and is its `mark`")
+            .addTo(ALL);
+
     public static final Variable<String> AWS_REGION = declare("AWS_REGION", ValueTypes.REGION, Part.AGENT)
             .meaning("region of the search by tag and of the AWS APIs; without it, from metadata")
             .remedy(REGION_REMEDY)

@@ -52,7 +52,7 @@ public final class Pem {
     }
 
     /// @param source the text's file or variable, for messages
-    static List<X509Certificate> certificates(String text, String source) throws TlsException {
+    public static List<X509Certificate> certificates(String text, String source) throws TlsException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (PemBlock block : PemBlock.allOf(text)) {
             certificates.addAll(decode(block::bytes));

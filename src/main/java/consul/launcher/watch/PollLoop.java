@@ -67,6 +67,7 @@ final class PollLoop {
     void run(Sleeper sleeper, Threads threads) throws InterruptedException {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
+        agent.statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
         while (!stopped) {
             poll();
             sleeper.sleep(interval());

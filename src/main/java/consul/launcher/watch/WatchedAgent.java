@@ -7,6 +7,7 @@ import consul.launcher.dispatch.Operators;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
+import consul.launcher.status.StatusLine;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.Set;
 /// @param features those whose ACL rules are checked
 /// @param healthFile empty for an agent that health checks don't ask about
 /// @param notices empty where this isn't an EC2 instance
+/// @param statusLine empty where none is wanted
 /// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
 public record WatchedAgent(
         AgentProfile profile,
@@ -24,6 +26,7 @@ public record WatchedAgent(
         RecoveryFiles files,
         Optional<HealthFile> healthFile,
         Optional<TerminationNotices> notices,
+        Optional<StatusLine> statusLine,
         boolean awaitsRestore,
         ConsulPause pause,
         Operators operators,

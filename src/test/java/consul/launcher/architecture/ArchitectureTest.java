@@ -45,6 +45,7 @@ final class ArchitectureTest {
             "process",
             "protocol",
             "health",
+            "status",
             "dispatch",
             "watch",
             "context",

@@ -146,6 +146,7 @@ abstract class WithWatch {
                 files,
                 Optional.empty(),
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
+                Optional.empty(),
                 awaitsRestore,
                 new ConsulPause(control, files, log.log()),
                 operators,

@@ -244,6 +244,7 @@ public final class Main {
         row("Logs", directory + "/*.log");
         System.out.println();
         System.out.println(bold("Try this in another terminal, and watch here"));
+        row("See the cluster", exec + " consul-launcher status");
         row("Take a snapshot", exec + " consul-launcher snapshot save");
         row("Look into it", exec + " consul-launcher snapshot inspect");
         suggestLosses();

@@ -1,0 +1,142 @@
+package consul.launcher.cli;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import consul.launcher.log.Docs;
+import consul.launcher.log.UrlMasker;
+import consul.launcher.status.ClusterStatus;
+import consul.launcher.status.ServerTable;
+import consul.launcher.status.Vitals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The output of `status`, for people and as JSON. Scripts rely on the keys; what isn't known is `null`.
+final class StatusText {
+
+    private static final String UNKNOWN = "unknown";
+    private static final List<String> HEADINGS =
+            List.of("server", "instance", "zone", "version", "gossip", "vote", "lag");
+
+    private StatusText() {}
+
+    static String text(ClusterStatus status) {
+        Vitals vitals = status.vitals();
+        String clients = status.clients()
+                .map(count -> count.alive() + " alive, " + count.failed() + " failed")
+                .orElse(UNKNOWN);
+        String summary = """
+                leader       %s
+                survives     more failed servers: %s; the loss of a zone: %s
+                clients      %s
+                snapshots    %s
+                certificate  %s
+                disk         %s
+                recovery     %s
+                """.formatted(
+                yesOrNo(vitals.hasLeader()),
+                shown(vitals.failureTolerance()),
+                shown(status.servers().survivesZone().map(StatusText::yesOrNo)),
+                clients,
+                status.snapshots().text(),
+                vitals.certificateDays().map(days -> days + " days left").orElse("none in the variables"),
+                shown(vitals.diskPercent().map(percent -> percent + " % used")),
+                status.recovery().text());
+        return UrlMasker.inText(table(status.servers()) + "\n" + summary + "\n" + findings(status));
+    }
+
+    private static String table(ServerTable servers) {
+        List<List<String>> lines = new ArrayList<>(List.of(HEADINGS));
+        for (ServerTable.Row row : servers.rows()) {
+            lines.add(List.of(
+                    row.name(),
+                    shown(row.instance()),
+                    shown(row.zone()),
+                    shown(row.version()),
+                    row.state(),
+                    lower(row.vote()),
+                    shown(row.lag())));
+        }
+        StringBuilder format = new StringBuilder();
+        for (int column = 0; column < HEADINGS.size() - 1; column++) {
+            format.append("%-").append(width(lines, column) + 2).append('s');
+        }
+        return lines.stream()
+                .map(cells -> (format + "%s\n").formatted(cells.toArray()))
+                .collect(Collectors.joining());
+    }
+
+    private static int width(List<List<String>> lines, int column) {
+        return lines.stream()
+                .mapToInt(cells -> cells.get(column).length())
+                .max()
+                .orElse(0);
+    }
+
+    private static String findings(ClusterStatus status) {
+        if (status.findings().isEmpty()) {
+            return "ok: nothing to do\n";
+        }
+        return status.findings().stream()
+                .map(finding -> lower(finding.level()) + ": " + finding.text() + ": see " + runbook(finding) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    static String json(ClusterStatus status) {
+        Vitals vitals = status.vitals();
+        return JsonText.of(JsonText.object(
+                "level", status.level(),
+                "leader", vitals.hasLeader(),
+                "waiting", vitals.waitsForPerson(),
+                "failureTolerance", orNull(vitals.failureTolerance()),
+                "survivesZone", orNull(status.servers().survivesZone()),
+                "servers",
+                        status.servers().rows().stream().map(StatusText::json).toList(),
+                "clients", orNull(status.clients()),
+                "snapshots", json(status.snapshots()),
+                "certificateDays", orNull(vitals.certificateDays()),
+                "diskPercent", orNull(vitals.diskPercent()),
+                "recovery", json(status.recovery()),
+                "findings", status.findings().stream().map(StatusText::json).toList()));
+    }
+
+    private static Object json(ServerTable.Row row) {
+        return JsonText.object(
+                "name", row.name(),
+                "instance", orNull(row.instance()),
+                "zone", orNull(row.zone()),
+                "version", orNull(row.version()),
+                "gossip", row.state(),
+                "vote", row.vote(),
+                "lag", orNull(row.lag()));
+    }
+
+    private static Object json(ClusterStatus.Verdict verdict) {
+        return JsonText.object("good", verdict.good(), "text", UrlMasker.inText(verdict.text()));
+    }
+
+    private static Object json(ClusterStatus.Finding finding) {
+        return JsonText.object("level", finding.level(), "text", finding.text(), "runbook", runbook(finding));
+    }
+
+    private static String runbook(ClusterStatus.Finding finding) {
+        return Docs.page("runbook.md") + "#" + finding.section();
+    }
+
+    private static Object orNull(Optional<?> value) {
+        return value.isPresent() ? value.get() : NullNode.getInstance();
+    }
+
+    private static String shown(Optional<?> value) {
+        return value.map(Object::toString).orElse(UNKNOWN);
+    }
+
+    private static String yesOrNo(boolean holds) {
+        return holds ? "yes" : "no";
+    }
+
+    private static String lower(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,35 @@
+package consul.launcher.status;
+
+import consul.launcher.log.Log;
+import consul.launcher.log.ResourceLimits;
+import java.time.Duration;
+
+/// Logs the [Vitals] once a minute, for metric filters. It has a thread of its own, so that it also tells of an agent
+/// for which all other polls wait.
+///
+/// @param mark `CONSUL_STATUS_LOG`, by which a filter tells this line from any text that Consul quotes
+public record StatusLine(String mark, VitalsProbe probe, Log log) {
+
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /// Logs until the process ends.
+    public void run() {
+        try {
+            while (true) {
+                long start = System.nanoTime();
+                write();
+                Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - start));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void write() {
+        try {
+            log.status(mark, probe.read().figures());
+        } catch (RuntimeException | Error e) {
+            log.warn(ResourceLimits.explain(e, "a bug in the status line"));
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package consul.launcher.status;
+
+import consul.launcher.consul.AgentSelf;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.AutopilotServer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.SnapshotNotice;
+import consul.launcher.consul.StateClient;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.json.Json;
+import consul.launcher.settings.Settings;
+import consul.launcher.settings.Variables;
+import consul.launcher.tls.Pem;
+import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Variable;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Reads the [Vitals] from the own agent, the data directory and the variables.
+///
+/// @param clock the system's, since its times are compared with those of other machines
+public record VitalsProbe(Settings settings, ConsulClient agent, RecoveryFiles files, InstantSource clock) {
+
+    public Vitals read() {
+        boolean hasLeader = !agent.leader().toOptional().orElse("").isEmpty();
+        if (!hasLeader) {
+            return withoutLeader();
+        }
+        boolean hasSnapshots = settings.snapshot().location().isPresent();
+        return new Vitals(
+                /* hasLeader= */ true,
+                hasSnapshots && awaitsRestore(),
+                failureTolerance(),
+                hasSnapshots ? snapshotOverdue() : Optional.empty(),
+                certificateDays(),
+                diskPercent());
+    }
+
+    /// What can be told without any request. Consul would hold one for the leader for 7 s, and log it as an error.
+    public Vitals withoutLeader() {
+        return new Vitals(
+                /* hasLeader= */ false,
+                hasPlan(),
+                Optional.empty(),
+                Optional.empty(),
+                certificateDays(),
+                diskPercent());
+    }
+
+    private boolean hasPlan() {
+        try {
+            return Json.objectOrMissing(files.read(RecoveryFiles.REPORT).orElse(""))
+                    .has("plan");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /// A cluster has no id until it is settled whether it gets the state of a lost one.
+    private boolean awaitsRestore() {
+        ApiAnswer<Optional<String>> id = new StateClient(agent).key(StateClient.CLUSTER_ID, /* stale= */ false);
+        return id instanceof ApiAnswer.Ok(Optional<String> found) && found.isEmpty();
+    }
+
+    private Optional<Integer> failureTolerance() {
+        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
+        List<AutopilotServer> voters =
+                servers.stream().filter(AutopilotServer::voter).toList();
+        if (voters.isEmpty()) {
+            return Optional.empty();
+        }
+        int healthy = (int) voters.stream().filter(AutopilotServer::healthy).count();
+        return Optional.of(Math.max(0, healthy - majorityOf(voters.size())));
+    }
+
+    static int majorityOf(int voters) {
+        return voters / 2 + 1;
+    }
+
+    /// A leader that can't tell counts as overdue: it can't take a snapshot either.
+    private Optional<Boolean> snapshotOverdue() {
+        if (!(agent.self() instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader())) {
+            return Optional.empty();
+        }
+        Instant overdue =
+                new SnapshotNotice(agent, clock).overdueAt().toOptional().orElse(Instant.EPOCH);
+        return Optional.of(overdue.isBefore(clock.instant()));
+    }
+
+    /// A rotation leaves old authorities in the bundle, so the one that lasts longest counts.
+    private Optional<Long> certificateDays() {
+        Optional<Instant> ofChain = ends(Variables.CONSUL_TLS_CERT).min(Comparator.naturalOrder());
+        Optional<Instant> ofAuthority = ends(Variables.CONSUL_TLS_CA).max(Comparator.naturalOrder());
+        Optional<Instant> end =
+                Stream.concat(ofChain.stream(), ofAuthority.stream()).min(Comparator.naturalOrder());
+        return end.map(this::daysUntil);
+    }
+
+    private long daysUntil(Instant end) {
+        return Math.floorDiv(
+                Duration.between(clock.instant(), end).toSeconds(),
+                Duration.ofDays(1).toSeconds());
+    }
+
+    private Stream<Instant> ends(Variable<String> variable) {
+        String text = settings.environment().readEitherForm(variable).value().orElse("");
+        try {
+            return Pem.certificates(text, variable.name()).stream()
+                    .map(link -> link.getNotAfter().toInstant());
+        } catch (TlsException e) {
+            return Stream.empty();
+        }
+    }
+
+    /// As `df` has it, without the blocks that only root may use.
+    private Optional<Integer> diskPercent() {
+        try {
+            FileStore disk = Files.getFileStore(files.data());
+            long used = disk.getTotalSpace() - disk.getUnallocatedSpace();
+            long size = used + disk.getUsableSpace();
+            return size == 0 ? Optional.empty() : Optional.of((int) Math.ceil(100.0 * used / size));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

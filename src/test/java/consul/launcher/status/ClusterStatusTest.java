@@ -1,0 +1,62 @@
+package consul.launcher.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What follows from the facts of a cluster.
+final class ClusterStatusTest {
+
+    private static final ClusterStatus.Verdict GOOD = new ClusterStatus.Verdict(true, "");
+
+    /// An empty cell is a value that can't be read. Each letter of the zones is a voter; `-` is one that is silent.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | false | 1 | 30 | 84 | abc   | OK       | ''
+            true  | false | 2 |    | 10 | aabbc | OK       | ''
+            true  | false | 1 | 30 | 10 | aab   | WARNING  | no-tolerance
+            true  | false | 1 | 30 | 10 | aab-c | WARNING  | no-tolerance
+            true  | false | 0 | 30 | 10 | ab-   | WARNING  | no-tolerance
+            true  | false |   | 30 | 10 | abc   | WARNING  | no-tolerance
+            true  | false | 1 | 29 | 85 | abc   | WARNING  | certificate disk
+            true  | false | 1 | 30 |    | abc   | WARNING  | disk
+            true  | false | 0 | -1 | 10 | ab-   | CRITICAL | certificate no-tolerance
+            true  | true  | 1 | 30 | 10 | abc   | CRITICAL | waiting
+            false | true  |   | 30 | 10 | a--   | CRITICAL | no-leader waiting
+            """)
+    void namesTheSectionsOfTheRunbook(
+            boolean leader,
+            boolean waits,
+            Integer tolerance,
+            Long days,
+            Integer disk,
+            String zones,
+            ClusterStatus.Level level,
+            String sections) {
+        var vitals = new Vitals(
+                leader,
+                waits,
+                Optional.ofNullable(tolerance),
+                Optional.empty(),
+                Optional.ofNullable(days),
+                Optional.ofNullable(disk));
+        var servers = new ServerTable(
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
+
+        var status = new ClusterStatus(vitals, servers, Optional.of(new ClusterStatus.Clients(0, 0)), GOOD, GOOD);
+
+        assertEquals(level, status.level());
+        assertEquals(
+                sections,
+                status.findings().stream().map(ClusterStatus.Finding::section).collect(Collectors.joining(" ")));
+    }
+
+    private static ServerTable.Row voterIn(int letter) {
+        Optional<String> zone = Optional.of(Character.toString(letter)).filter(name -> !name.equals("-"));
+        return new ServerTable.Row(
+                "", Optional.empty(), zone, Optional.empty(), "alive", ServerTable.Vote.VOTER, zone.map(_ -> 0L));
+    }
+}
