@@ -49,6 +49,7 @@ locals {
       local.server_environment,
       local.snapshot_environment,
       local.recovery_environment,
+      local.status_environment,
       var.server_environment,
     )
     client = merge(local.example_environment.client, local.common_environment, var.client_environment)

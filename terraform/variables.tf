@@ -267,6 +267,12 @@ variable "permissions_boundary_arn" {
   default     = null
 }
 
+variable "alarms" {
+  description = "Turns [the alarms](../docs/alarms.md) on, which notify this SNS topic. Needs an image of 0.3.0 or newer."
+  type        = object({ topic_arn = string })
+  default     = null
+}
+
 variable "log_retention_days" {
   description = "How long CloudWatch keeps the logs."
   type        = number

@@ -65,6 +65,11 @@ Parameters:
     Default: ""
     AllowedPattern: "(arn:[^:]+:secretsmanager:[^:]+:[0-9]{12}:secret:[^:*?]+)?"
     Description: For Tls, the whole ARN of a secret with a JSON object of the PEM texts cert and key, for server.dc1.consul
+  AlarmTopic:
+    Type: String
+    Default: ""
+    AllowedPattern: "(arn:[^:]+:sns:[^:]+:[0-9]{12}:[^:]+)?"
+    Description: The ARN of an SNS topic, which turns the alarms of docs/alarms.md on. Needs an image of 0.3.0 or newer
 
 Rules:
   TlsHasItsSecrets:
@@ -86,6 +91,7 @@ Mappings:
 Conditions:
   KeepsSnapshots: {"Fn::Equals": [{Ref: Snapshots}, "on"]}
   RecoversByItself: {"Fn::Equals": [{Ref: QuorumRecovery}, auto]}
+  HasAlarms: {"Fn::Not": [{"Fn::Equals": [{Ref: AlarmTopic}, ""]}]}
   HasAcl: {"Fn::Not": [{"Fn::Equals": [{Ref: Acl}, "off"]}]}
   ServersHaveTls: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
   # A client with the CA insists on TLS, so it gets it one step after the servers.
@@ -378,6 +384,7 @@ Resources:
             - Name: CONSUL_SNAPSHOT_URL
               Value: {"Fn::If": [KeepsSnapshots, {"Fn::Sub": "s3://${SnapshotBucket}/consul"}, ""]}
             - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [HasAlarms, {Name: CONSUL_STATUS_LOG, Value: {Ref: "AWS::StackId"}}, {Ref: "AWS::NoValue"}]
             - "Fn::If": [ServersHaveTls, {Name: CONSUL_TLS_VERIFY, Value: {Ref: Tls}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
@@ -488,6 +495,173 @@ Resources:
       DeploymentConfiguration: {MinimumHealthyPercent: {Ref: ClientMinimumHealthyPercent}, MaximumPercent: 100}
       PlacementConstraints:
         - {Type: memberOf, Expression: "attribute:consul not_exists"}
+
+  # Alarms on the servers' status line, which has the stack's id as its mark.
+  LeaderMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.leader > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: leader, MetricValue: $.leader}
+
+  WaitingMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.waiting > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: waiting, MetricValue: $.waiting}
+
+  ToleranceMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.tolerance > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: tolerance, MetricValue: $.tolerance}
+
+  SnapshotOverdueMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.snapshot_overdue > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: snapshot_overdue, MetricValue: $.snapshot_overdue}
+
+  CertificateDaysMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.certificate_days > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: certificate_days, MetricValue: $.certificate_days}
+
+  DiskPercentMetric:
+    Type: AWS::Logs::MetricFilter
+    Condition: HasAlarms
+    Properties:
+      LogGroupName: {Ref: Logs}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.disk_percent > -100000 }'}
+      MetricTransformations:
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: disk_percent, MetricValue: $.disk_percent}
+
+  NoLeaderAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "No Consul server knows a leader. See docs/runbook.md#no-leader of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: leader
+      Statistic: Maximum
+      ComparisonOperator: LessThanThreshold
+      Threshold: 1
+      Period: 60
+      EvaluationPeriods: 2
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  WaitingAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "A recovery's plan or a restore waits for a person. See docs/runbook.md#waiting of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: waiting
+      Statistic: Maximum
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 1
+      Period: 60
+      EvaluationPeriods: 3
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  NoToleranceAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "One more failed Consul server ends the quorum. See docs/runbook.md#no-tolerance of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: tolerance
+      Statistic: Maximum
+      ComparisonOperator: LessThanThreshold
+      Threshold: 1
+      Period: 60
+      EvaluationPeriods: 15
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  OldSnapshotAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "Consul's newest snapshot is older than two intervals. See docs/runbook.md#old-snapshot of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: snapshot_overdue
+      Statistic: Maximum
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 1
+      Period: 60
+      EvaluationPeriods: 5
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  CertificateAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "The Consul servers' certificate expires within 30 days. See docs/runbook.md#certificate of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: certificate_days
+      Statistic: Minimum
+      ComparisonOperator: LessThanThreshold
+      Threshold: 30
+      Period: 60
+      EvaluationPeriods: 3
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  DiskAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "A Consul server's disk is nearly full. See docs/runbook.md#disk of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: disk_percent
+      Statistic: Maximum
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 85
+      Period: 60
+      EvaluationPeriods: 3
+      TreatMissingData: notBreaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
+
+  SilenceAlarm:
+    Type: AWS::CloudWatch::Alarm
+    Condition: HasAlarms
+    Properties:
+      AlarmDescription: "No Consul server logs its status. See docs/runbook.md#silence of consul-launcher."
+      Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
+      MetricName: leader
+      Statistic: SampleCount
+      ComparisonOperator: LessThanThreshold
+      Threshold: 1
+      Period: 60
+      EvaluationPeriods: 5
+      TreatMissingData: breaching
+      AlarmActions: [{Ref: AlarmTopic}]
+      OKActions: [{Ref: AlarmTopic}]
 
 Outputs:
   SecurityGroup:

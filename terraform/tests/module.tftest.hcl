@@ -8,6 +8,7 @@ variables {
   vpc_id     = "vpc-0123456789abcdef0"
   subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
   image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:1.21"
+  alarms     = { topic_arn = "arn:aws:sns:eu-central-1:123456789012:on-call" }
 }
 
 run "three_servers_by_default" {
@@ -41,6 +42,19 @@ run "three_servers_by_default" {
   assert {
     condition     = strcontains(aws_iam_role_policy.execution["client"].policy, "\"arn:aws:ecr:eu-central-1:123456789012:repository/team/consul-launcher\"")
     error_message = "ECS must be allowed to pull from the image's repository."
+  }
+}
+
+run "without_a_topic_there_is_no_alarm_and_no_status_line" {
+  command = plan
+
+  variables {
+    alarms = null
+  }
+
+  assert {
+    condition     = length(aws_cloudwatch_metric_alarm.status) == 0 && !contains(keys(local.environment.server), "CONSUL_STATUS_LOG")
+    error_message = "Alarms must be asked for."
   }
 }
 

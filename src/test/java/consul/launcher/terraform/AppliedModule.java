@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The module's resources with default inputs, as the first run of `terraform test` applies them to the mock provider.
+/// The module's resources with default inputs and alarms, as the first run of `terraform test` applies them to the mock
+/// provider.
 final class AppliedModule {
 
     private static final Pattern RESOURCE = Pattern.compile("(?m)^resource \"(\\w+)\" \"(\\w+)\"");

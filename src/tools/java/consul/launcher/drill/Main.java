@@ -38,6 +38,7 @@ public final class Main {
             switch (argument) {
                 case "--all" -> scenarios.addAll(Scenario.losses());
                 case "--faults" -> scenarios.addAll(Scenario.faults());
+                case "--alarms" -> scenarios.addAll(Scenario.alarms());
                 case "--secure" -> scenarios.addAll(Scenario.secure());
                 case "--defaults" -> defaults = true;
                 case "--check" -> check = true;
@@ -130,6 +131,7 @@ public final class Main {
         System.err.println("  --secure    those of them with ACLs and TLS");
         System.err.println(
                 "  --faults    those in which the operator or the launcher fails, from recovery-kill to backoff");
+        System.err.println("  --alarms    those that raise the alarms of cluster.yaml");
         System.err.println("  --check     also fails if a figure isn't reached");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");

@@ -78,7 +78,12 @@ enum Scenario {
     RESTORE_HANG("the operator is frozen at each step of a restore"),
     RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
-    HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated");
+    HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated"),
+    ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
+    ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
+    ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
+    ALARMS_CERTIFICATE("the servers' certificate has 10 days left"),
+    ALARMS_DEPLOYMENT("a deployment and the replacement of each instance raise no alarm");
 
     private final String what;
 
@@ -94,6 +99,11 @@ enum Scenario {
     /// Those of `--faults`, in which the operator or the launcher fails.
     static Set<Scenario> faults() {
         return EnumSet.range(RECOVERY_KILL, BACKOFF);
+    }
+
+    /// Those of `--alarms`, which take up to 20 minutes.
+    static Set<Scenario> alarms() {
+        return EnumSet.range(ALARMS_OUTAGE, ALARMS_DEPLOYMENT);
     }
 
     /// Those of `--secure`, which `--all` includes.
@@ -144,6 +154,10 @@ enum Scenario {
     void play(Stage stage) {
         if (this == HISTORY) {
             new HistoryDrill(stage).play();
+            return;
+        }
+        if (alarms().contains(this)) {
+            new AlarmDrill(stage).play(this);
             return;
         }
         if (faults().contains(this)) {

@@ -221,6 +221,9 @@ final class Stage implements AutoCloseable {
     LocalAgent launch() {
         int number = next++;
         LocalAgent.Spec spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
+        if (Scenario.alarms().contains(scenario)) {
+            spec = spec.inZone("eu-central-1" + "abc".charAt(number % 3));
+        }
         if (replaces) {
             cluster.ec2()
                     .command(

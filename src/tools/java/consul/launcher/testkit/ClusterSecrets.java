@@ -39,10 +39,15 @@ public final class ClusterSecrets {
 
     /// A new authority, and the servers' certificate from it.
     public static Map<String, String> certificates(LocalCluster cluster) {
+        return certificates(cluster, 365);
+    }
+
+    /// @param days for how long the servers' certificate is valid
+    public static Map<String, String> certificates(LocalCluster cluster, int days) {
         Path directory = cluster.share("tls-" + UUID.randomUUID());
         cluster.consul().command("tls", "ca", "create").in(directory).run().exits(0);
         cluster.consul()
-                .command("tls", "cert", "create", "-server")
+                .command("tls", "cert", "create", "-server", "-days=" + days)
                 .in(directory)
                 .run()
                 .exits(0);

@@ -1,0 +1,174 @@
+package consul.launcher.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.testkit.Alarm;
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Causes the conditions of the template's alarms in a secure cluster, on the real clock, and mends each by the
+/// launcher's commands in the runbook.
+final class AlarmDrill {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(20);
+    private static final Duration LONGEST_UNNOTICED_OUTAGE = Duration.ofMinutes(3);
+
+    private final Stage stage;
+    private final LocalCluster cluster;
+    private final List<Alarm> alarms = Alarm.ofTemplate();
+    private final ObjectMapper json = new ObjectMapper();
+
+    AlarmDrill(Stage stage) {
+        this.stage = stage;
+        this.cluster = stage.cluster();
+    }
+
+    void play(Scenario scenario) {
+        Map<String, String> secrets = ClusterSecrets.all(cluster);
+        secrets.forEach(stage::set);
+        cluster.useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
+        stage.set("CONSUL_STATUS_LOG", Alarm.MARK);
+        stage.set("CONSUL_QUORUM_RECOVERY", "advise");
+        stage.set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
+        switch (scenario) {
+            case ALARMS_OUTAGE -> outage();
+            case ALARMS_LOSS -> lossOfAll();
+            case ALARMS_TOLERANCE -> missingServer();
+            case ALARMS_CERTIFICATE -> certificate();
+            case ALARMS_DEPLOYMENT -> deployment();
+            default -> throw new IllegalStateException(scenario.label());
+        }
+    }
+
+    private void form() {
+        stage.form(3);
+        stage.endWrites();
+        stage.until(
+                "the end of the new cluster's silence",
+                () -> !raisedAt(Instant.now()).contains("silence"));
+        showStatus(stage.servers().getFirst());
+    }
+
+    private void outage() {
+        stage.configure("\"log_json\": true");
+        form();
+        LocalAgent survivor = stage.servers().getFirst();
+        Instant lost = Scenario.loseOthers(stage, survivor);
+        await("no-leader");
+        stage.figure("alarm after the loss", Duration.between(lost, Instant.now()), LONGEST_UNNOTICED_OUTAGE);
+        await("no-leader", "waiting");
+        Stage.require(showStatus(survivor) == 2, "the status is critical");
+        cluster.ask(survivor, "recovery", "plan").exits(0);
+        cluster.ask(survivor, "recovery", "apply", "--yes").exits(0);
+        awaitCalm();
+    }
+
+    private void lossOfAll() {
+        form();
+        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        await("silence");
+        LocalAgent server = stage.launch();
+        stage.launch();
+        stage.launch();
+        await("waiting", "old-snapshot");
+        Stage.require(showStatus(server) == 2, "the status is critical");
+        cluster.ask(server, "snapshot", "inspect", "latest").exits(0);
+        cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
+        awaitCalm();
+    }
+
+    private void missingServer() {
+        form();
+        stage.lose(stage.follower(), "terminate");
+        await("no-tolerance");
+        Stage.require(showStatus(stage.servers().getFirst()) == 1, "the status is a warning");
+        stage.launch();
+        awaitCalm();
+    }
+
+    private void certificate() {
+        ClusterSecrets.certificates(cluster, 10).forEach(stage::set);
+        form();
+        await("certificate");
+        ClusterSecrets.certificates(cluster).forEach(stage::set);
+        List<LocalAgent> old = stage.servers();
+        old.forEach(LocalAgent::kill);
+        old.forEach(stage::restart);
+        awaitCalm();
+    }
+
+    /// ECS deploys the servers, and then each instance is replaced.
+    private void deployment() {
+        try (EcsService ecs = new EcsService(stage, LocalAgent.Role.SERVER)) {
+            form();
+            Instant began = Instant.now();
+            stage.servers().forEach(ecs::adopt);
+            ecs.awaitHealthy();
+            ecs.deploy();
+            for (LocalAgent old : stage.servers()) {
+                ecs.lose(old.spec());
+                stage.awaitVoters(ecs.adopt(stage.launch()), 3);
+            }
+            stage.letPass(Duration.ofMinutes(1));
+            for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(30)) {
+                Stage.require(raisedAt(at).isEmpty(), "no alarm at " + at + ": " + raisedAt(at));
+            }
+        }
+    }
+
+    private int showStatus(LocalAgent server) {
+        Instant asked = Instant.now();
+        Running.Finished status = cluster.ask(server, "status");
+        stage.note("status, after " + Duration.between(asked, Instant.now()).toMillis() + " ms:\n" + status.stdout());
+        return status.exitCode();
+    }
+
+    private void await(String... names) {
+        awaitAlarms(List.of(names).toString(), raised -> raised.containsAll(List.of(names)));
+    }
+
+    private void awaitCalm() {
+        awaitAlarms("no alarm", Set::isEmpty);
+    }
+
+    /// Looks once for each minute, as CloudWatch does.
+    private void awaitAlarms(String what, Predicate<Set<String>> condition) {
+        Instant end = Instant.now().plus(PATIENCE);
+        while (!condition.test(raisedAt(Instant.now()))) {
+            Stage.require(Instant.now().isBefore(end), what + ", but " + raisedAt(Instant.now()));
+            awaitNextMinute();
+        }
+        stage.note("alarms: " + raisedAt(Instant.now()));
+    }
+
+    private void awaitNextMinute() {
+        Instant next = Instant.now().truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
+        stage.until("the next minute", () -> Instant.now().isAfter(next));
+    }
+
+    private Set<String> raisedAt(Instant time) {
+        List<JsonNode> events = cluster.agents().stream()
+                .flatMap(agent -> agent.log().lines())
+                .filter(line -> line.startsWith("{") && line.endsWith("}"))
+                .distinct()
+                .map(line -> Unchecked.io(() -> json.readTree(line)))
+                .toList();
+        return alarms.stream()
+                .filter(alarm -> alarm.isRaised(events, time))
+                .map(Alarm::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
