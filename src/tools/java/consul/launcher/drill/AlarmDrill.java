@@ -56,9 +56,9 @@ final class AlarmDrill {
     private void form() {
         stage.form(3);
         stage.endWrites();
-        stage.until(
-                "the end of the new cluster's silence",
-                () -> !raisedAt(Instant.now()).contains("silence"));
+        // Otherwise the leaderless start of the cluster would count towards an alarm.
+        stage.awaitAnyLog("\"leader\":1");
+        awaitNextMinute();
         showStatus(stage.servers().getFirst());
     }
 
