@@ -31,6 +31,11 @@ public record StateClient(ConsulClient agent) {
     private static final String KEYS = "key_prefix \"consul-launcher/\" = \"write\"";
     private static final String SESSIONS = "session = \"write\"";
 
+    /// A cluster has no id until it is settled whether it gets the state of a lost one. False if that can't be read.
+    public boolean lacksClusterId() {
+        return key(CLUSTER_ID, /* stale= */ false) instanceof ApiAnswer.Ok(Optional<String> id) && id.isEmpty();
+    }
+
     /// Reads a key; empty if there is none.
     ///
     /// @param stale whether this server's own copy is enough

@@ -37,7 +37,7 @@ public record VitalsProbe(Settings settings, ConsulClient agent, RecoveryFiles f
         boolean hasSnapshots = settings.snapshot().location().isPresent();
         return new Vitals(
                 /* hasLeader= */ true,
-                hasSnapshots && awaitsRestore(),
+                hasSnapshots && new StateClient(agent).lacksClusterId(),
                 failureTolerance(),
                 hasSnapshots ? snapshotOverdue() : Optional.empty(),
                 certificateDays(),
@@ -62,12 +62,6 @@ public record VitalsProbe(Settings settings, ConsulClient agent, RecoveryFiles f
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /// A cluster has no id until it is settled whether it gets the state of a lost one.
-    private boolean awaitsRestore() {
-        ApiAnswer<Optional<String>> id = new StateClient(agent).key(StateClient.CLUSTER_ID, /* stale= */ false);
-        return id instanceof ApiAnswer.Ok(Optional<String> found) && found.isEmpty();
     }
 
     private Optional<Integer> failureTolerance() {

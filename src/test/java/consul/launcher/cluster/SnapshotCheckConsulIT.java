@@ -4,6 +4,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotCheckConsulIT extends WithSnapshots {
 
+    /// With three servers, since of two the one that stays has no majority if the other leaves during an election.
     @Test
     void staysCriticalWhenTheStoreIsBrokenAndTheLeaderChanges() throws IOException {
         prepare("127.0.84.", "\"autopilot\": {\"server_stabilization_time\": \"1s\"}, ");
@@ -19,15 +21,32 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
         LocalAgent first = startServer(1);
         first.awaitLog("saved snapshot");
         variables.put("BOOTSTRAP_EXPECT", "");
-        LocalAgent second = startServer(2);
+        List<LocalAgent> others = List.of(startServer(2), startServer(3));
         Files.move(store(), directory.resolve("away"));
-        awaitCheck(first, "critical", "");
         LocalCluster.until(
-                second::logTail, () -> cluster.ask(second, "ready", "--voter").exitCode() == 0);
+                first::logTail, () -> cluster.running().stream().anyMatch(any -> showsCheck(any, "critical", "")));
+        for (LocalAgent other : others) {
+            LocalCluster.until(
+                    other::logTail, () -> cluster.ask(other, "ready", "--voter").exitCode() == 0);
+        }
 
         first.put("/v1/agent/leave", "");
 
-        awaitCheck(second, "critical", "mount it into the container");
+        LocalCluster.until(
+                () -> "a critical check at the new leader: " + others.getFirst().logTail(),
+                () -> others.stream().anyMatch(other -> showsCheck(other, "critical", "mount it into the container")));
+    }
+
+    @Test
+    void passesSoonAfterARestoreByHand() {
+        prepare("127.0.84.2", "");
+        lose(formWithSnapshot(), "terminate");
+        LocalAgent server = startServer(2);
+        awaitCheck(server, "critical", "By hand: consul-launcher snapshot restore");
+
+        cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
+
+        awaitCheck(server, "passing", "newest snapshot");
     }
 
     @Test

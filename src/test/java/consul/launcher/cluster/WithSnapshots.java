@@ -1,7 +1,7 @@
 package consul.launcher.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.json.Json;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of one server at a time, which keeps its snapshots in a directory.
 abstract class WithSnapshots {
+
+    private static final String CHECKS = "/v1/health/checks/consul-snapshot";
 
     @TempDir
     Path directory;
@@ -93,14 +95,18 @@ abstract class WithSnapshots {
 
     /// Waits until the catalog shows the check of `consul-snapshot` so, at this server and no other.
     static void awaitCheck(LocalAgent server, String status, String note) {
-        String path = "/v1/health/checks/consul-snapshot";
-        LocalCluster.until(() -> status + " with '" + note + "' in " + server.get(path) + server.logTail(), () -> {
-            JsonNode checks = Json.parse(server.get(path).orElseThrow());
-            JsonNode check = checks.path(0);
-            return checks.size() == 1
-                    && check.path("Node").asText().equals(server.spec().id())
-                    && check.path("Status").asText().equals(status)
-                    && check.path("Notes").asText().contains(note);
-        });
+        LocalCluster.until(
+                () -> status + " with '" + note + "' in " + server.get(CHECKS) + server.logTail(),
+                () -> showsCheck(server, status, note));
+    }
+
+    static boolean showsCheck(LocalAgent server, String status, String note) {
+        JsonNode checks = Unchecked.io(
+                () -> new ObjectMapper().readTree(server.get(CHECKS).orElse("[]")));
+        JsonNode check = checks.path(0);
+        return checks.size() == 1
+                && check.path("Node").asText().equals(server.spec().id())
+                && check.path("Status").asText().equals(status)
+                && check.path("Notes").asText().contains(note);
     }
 }

@@ -2,6 +2,7 @@ package consul.launcher.operator.snapshot;
 
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.SnapshotNotice;
+import consul.launcher.consul.StateClient;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
@@ -13,6 +14,7 @@ import consul.launcher.settings.Settings;
 import consul.launcher.time.Durations;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +25,12 @@ public final class SnapshotTask implements Task {
 
     /// The note of how many rounds have failed to save since the last one without trouble.
     private static final String FAILED_SAVES = "failedSaves";
+
+    /// The note of when the advice to restore is repeated, in seconds since the epoch.
+    private static final String ADVISED_UNTIL = "advisedUntil";
+
+    /// How soon a restore by hand is noticed.
+    private static final Duration RESTORE_LOOK = Duration.ofSeconds(30);
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(1);
@@ -52,6 +60,11 @@ public final class SnapshotTask implements Task {
 
     @Override
     public Next run(Step step) {
+        boolean isUnsettled = new StateClient(agent).lacksClusterId();
+        if (isUnsettled && isAdviceCurrent(step)) {
+            return new Next.After(RESTORE_LOOK);
+        }
+        step.remember(ADVISED_UNTIL, 0);
         Outcome outcome = runRound();
         SnapshotReport report = outcome.report();
         save(report);
@@ -68,7 +81,19 @@ public final class SnapshotTask implements Task {
         if (report.next().isEmpty()) {
             return new Next.Retry();
         }
-        return new Next.After(Duration.between(clock.instant(), report.next().get()));
+        Instant next = report.next().get();
+        Duration pause = Duration.between(clock.instant(), next);
+        if (isUnsettled && !report.trouble().isEmpty()) {
+            step.remember(ADVISED_UNTIL, next.getEpochSecond());
+            return new Next.After(Collections.min(List.of(pause, RESTORE_LOOK)));
+        }
+        return new Next.After(pause);
+    }
+
+    /// Each advice downloads a snapshot, so in between only the cluster's id is looked for.
+    private boolean isAdviceCurrent(Step step) {
+        long until = step.recall(ADVISED_UNTIL, Long.class).orElse(0L);
+        return step.call().earlierCalls() > 0 && clock.instant().getEpochSecond() < until;
     }
 
     /// Runs one round without a launcher, and returns whether its outcome could be saved.
