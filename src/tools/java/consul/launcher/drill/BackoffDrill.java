@@ -2,6 +2,7 @@ package consul.launcher.drill;
 
 import consul.launcher.drill.Breakpoints.Held;
 import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +21,10 @@ record BackoffDrill(Stage stage) {
 
     void play() {
         Breakpoints breakpoints = Breakpoints.install(stage);
-        breakpoints.arm(FaultStep.SURVEY);
         stage.endWrites();
-        LocalAgent server = stage.launch();
+        LocalAgent founder = foundCluster();
+        breakpoints.arm(FaultStep.SURVEY);
+        LocalAgent server = stage.restart(founder);
         stage.until("the server to be ready", server::isReady);
         List<ProcessHandle> consul = server.processes("consul");
 
@@ -45,6 +47,15 @@ record BackoffDrill(Stage stage) {
         stage.figure("last pause", pauses.getLast(), LONGEST_PAUSE);
         stage.until("the survey to be done", () -> Files.exists(stage.launcherFile(server, "ledger")));
         Stage.require(server.processes("consul").equals(consul), "Consul was never restarted");
+    }
+
+    /// A founder needs its survey to become ready, so only its next start meets the fault. Returns it stopped.
+    private LocalAgent foundCluster() {
+        LocalAgent founder = stage.launch();
+        stage.until("the founder to be ready", founder::isReady);
+        founder.stop();
+        Unchecked.io(() -> Files.deleteIfExists(stage.launcherFile(founder, "ledger")));
+        return founder;
     }
 
     private Duration killAndAwaitNext(Held held) {
