@@ -119,7 +119,7 @@ record PlanCommand(LauncherContext context) {
 
     private static Object user(Privileges privileges) {
         return switch (privileges) {
-            case Privileges.Dropped user -> Map.of("uid", user.uid(), "gid", user.gid());
+            case Privileges.Dropped user -> JsonText.object("uid", user.uid(), "gid", user.gid());
             case Privileges.Kept kept -> Map.of("unchanged", kept.why());
         };
     }
