@@ -16,7 +16,7 @@ locals {
   example_containers = { for agent, task in local.example_tasks : agent => one(task.containerDefinitions) }
 
   command = {
-    server = ["agent", "-server", "-datacenter=${var.datacenter}"]
+    server = concat(["agent", "-server", "-datacenter=${var.datacenter}"], local.prometheus_flags)
     client = ["agent", "-datacenter=${var.datacenter}"]
   }
   memory = { server = var.server_memory, client = var.client_memory }

@@ -273,6 +273,12 @@ variable "alarms" {
   default     = null
 }
 
+variable "prometheus" {
+  description = "Turns [the servers' metrics](../docs/prometheus.md) on, and lets this security group reach port 8501."
+  type        = object({ security_group_id = string })
+  default     = null
+}
+
 variable "log_retention_days" {
   description = "How long CloudWatch keeps the logs."
   type        = number

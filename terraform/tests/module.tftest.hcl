@@ -9,6 +9,7 @@ variables {
   subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
   image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:1.21"
   alarms     = { topic_arn = "arn:aws:sns:eu-central-1:123456789012:on-call" }
+  prometheus = { security_group_id = "sg-0123456789abcdef0" }
 }
 
 run "three_servers_by_default" {

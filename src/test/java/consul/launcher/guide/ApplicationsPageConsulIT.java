@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +63,7 @@ final class ApplicationsPageConsulIT {
         startClient();
         asManager("Writing a key").run().exits(0);
         asManager("A token for locks").run().exits(0);
-        Files.writeString(directory.resolve("application.yaml"), block("Spring Cloud Consul"));
+        Files.writeString(directory.resolve("application.yaml"), page.block("Spring Cloud Consul"));
         orders = startApplication(ORDERS_PORT, Map.of());
         orders.await("/actuator/health");
     }
@@ -176,7 +175,7 @@ final class ApplicationsPageConsulIT {
     void prometheusScrapesTheApplication() throws IOException {
         awaitInstances("orders", ORDERS_ID);
 
-        try (WebProcess prometheus = startPrometheus(block("Prometheus"))) {
+        try (WebProcess prometheus = startPrometheus(page.block("Prometheus"))) {
             JsonNode target = Eventually.value(
                     () -> "a target that is up: " + prometheus,
                     () -> Optional.of(targets(prometheus).path(0))
@@ -189,7 +188,7 @@ final class ApplicationsPageConsulIT {
 
     @Test
     void prometheusIsRefusedWithoutTheDatacenter() throws IOException {
-        try (WebProcess prometheus = startPrometheus(block("Prometheus").replaceFirst(" *datacenter: .*\n", ""))) {
+        try (WebProcess prometheus = startPrometheus(page.block("Prometheus").replaceFirst(" *datacenter: .*\n", ""))) {
             Pattern refusal = Pattern.compile("Error retrieving datacenter name.*403");
 
             Eventually.until(
@@ -244,7 +243,7 @@ final class ApplicationsPageConsulIT {
 
     private void startServer() {
         Map<String, String> variables = new TreeMap<>(secrets);
-        String[] setting = block("Configuration from KV").strip().split("=", 2);
+        String[] setting = page.block("Configuration from KV").strip().split("=", 2);
         variables.put(setting[0], setting[1]);
         LocalAgent server = cluster.start(SERVER, variables);
         // A client that comes before its token waits long for the next try.
@@ -283,7 +282,7 @@ final class ApplicationsPageConsulIT {
         List<String> jvm = List.of(
                 "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-Djava.io.tmpdir=" + directory, hosts);
         Running process = Command.launcher(
-                        "wait", "--", java, jvm, "-cp", install("spring-application"), "orders.Orders")
+                        "wait", "--", java, jvm, "-cp", WebProcess.install("spring-application"), "orders.Orders")
                 .in(directory)
                 .with("CONSUL_HTTP_ADDR", CLIENT.address() + ":8500")
                 .with("SERVER_ADDRESS", CLIENT.address())
@@ -297,23 +296,7 @@ final class ApplicationsPageConsulIT {
         Path home = Files.createTempDirectory(directory, "prometheus");
         Path file =
                 Files.writeString(home.resolve("prometheus.yml"), "global: {scrape_interval: 1s}\n" + configuration);
-        Running process = Command.of(
-                        install("prometheus"),
-                        "--config.file=" + file,
-                        "--storage.tsdb.path=" + home.resolve("data"),
-                        "--web.listen-address=" + CLIENT.address() + ":" + PROMETHEUS_PORT)
-                .start();
-        return new WebProcess(process, CLIENT.address(), PROMETHEUS_PORT);
-    }
-
-    /// What a script of bin/lib prints. Its first run fetches the program.
-    private static String install(String script) {
-        return Command.of("bin/lib/" + script)
-                .allowingDownloads()
-                .run(Duration.ofMinutes(10))
-                .exits(0)
-                .stdout()
-                .strip();
+        return WebProcess.prometheus(file, CLIENT.address(), PROMETHEUS_PORT);
     }
 
     private static void assertUp(WebProcess application) {
@@ -350,7 +333,7 @@ final class ApplicationsPageConsulIT {
     /// Starts the page's `consul lock` on a lock of another name, since a lost lock isn't free at once.
     private Running startLock(String name) throws IOException {
         writeReport("trap 'kill $!; echo got TERM; exit' TERM; sleep infinity & echo working; wait");
-        String command = block("Holding a lock").replace("locks/orders/report", "locks/orders/" + name);
+        String command = page.block("Holding a lock").replace("locks/orders/report", "locks/orders/" + name);
         return atClient(Command.of("bash", "-c", command).without("CONSUL_")).start();
     }
 
@@ -392,13 +375,6 @@ final class ApplicationsPageConsulIT {
     }
 
     /// The first block of code below a heading, in any language.
-    private String block(String heading) {
-        String text = Unchecked.read(page.file());
-        int start = text.indexOf("# " + heading + "\n");
-        assertTrue(start >= 0, "the page has no heading " + heading);
-        return text.substring(start).split("```\\w*\n", 3)[1];
-    }
-
     private Command commands(String heading) {
         return atClient(page.commands(heading));
     }

@@ -1,5 +1,6 @@
 package consul.launcher.guide;
 
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
@@ -7,12 +8,35 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /// A running program that answers HTTP at an address on loopback. Closing it kills the program.
 record WebProcess(Running process, String address, int port) implements AutoCloseable {
 
     private static final int ASK_MILLIS = 20_000;
+
+    /// What a script of bin/lib prints. Its first run fetches the program.
+    static String install(String script) {
+        return Command.of("bin/lib/" + script)
+                .allowingDownloads()
+                .run(Duration.ofMinutes(10))
+                .exits(0)
+                .stdout()
+                .strip();
+    }
+
+    /// Starts a Prometheus, which keeps its data beside its configuration.
+    static WebProcess prometheus(Path configuration, String address, int port) {
+        Running process = Command.of(
+                        install("prometheus"),
+                        "--config.file=" + configuration,
+                        "--storage.tsdb.path=" + configuration.resolveSibling("series"),
+                        "--web.listen-address=" + address + ":" + port)
+                .start();
+        return new WebProcess(process, address, port);
+    }
 
     /// The body of a 200 answer; empty for everything else.
     Optional<String> get(String path) {

@@ -1,0 +1,25 @@
+# Alerts on Consul's own metrics: docs/prometheus.md. Each names its section of docs/runbook.md.
+groups:
+  - name: consul-servers
+    rules:
+      - alert: ConsulNoLeader
+        expr: max(consul_server_isLeader{job="consul-servers"}) < 1
+        for: 2m
+        annotations:
+          runbook: no-leader
+      # A former leader can go on showing its last value.
+      - alert: ConsulNoTolerance
+        expr: max(consul_autopilot_failure_tolerance{job="consul-servers"} and on (instance) consul_server_isLeader == 1) < 1
+        for: 15m
+        annotations:
+          runbook: no-tolerance
+      - alert: ConsulCertificate
+        expr: min(consul_agent_tls_cert_expiry{job="consul-servers"}) < 30 * 24 * 3600
+        for: 3m
+        annotations:
+          runbook: certificate
+      - alert: ConsulSilence
+        expr: absent(consul_server_isLeader{job="consul-servers"})
+        for: 5m
+        annotations:
+          runbook: silence
