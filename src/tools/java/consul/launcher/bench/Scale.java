@@ -26,8 +26,8 @@ record Scale(Path launcher, Path directory) {
                 A server without a leader, until its operator has asked every instance, decided about a recovery and joined
                 by tag. Consul's API and EC2 are mocks. All instances carry the servers' tag, which is the worst case.
 
-                | members, and instances | launcher, processor seconds | launcher, peak MB | operator, processor seconds | operator, peak MB |
-                |---|---|---|---|---|
+                | members, and instances | launcher, processor seconds | launcher, peak MB | operator, processor seconds | operator, peak MB | `status`, seconds |
+                |---|---|---|---|---|---|
                 | %d | %s |
                 | %d | %s |
                 | ratio | %s |
@@ -51,6 +51,7 @@ record Scale(Path launcher, Path directory) {
             }
             Map<String, String> variables = cluster.variables("", join);
             variables.put("CONSUL_QUORUM_RECOVERY_CONFIRM", "10s");
+            variables.put("CONSUL_HTTP_ADDR", SERVER.address() + ":8500");
             LocalAgent agent = cluster.start(SERVER, variables, "-node-id=" + CrowdedAgent.NODE_ID);
             agent.awaitLog("recovery blocked: an instance that could hold raft state did not answer");
             agent.awaitLog("no leader: joined ");
@@ -61,8 +62,18 @@ record Scale(Path launcher, Path directory) {
                     own.processorSeconds(),
                     own.peakMegabytes(),
                     operator.processorSeconds(),
-                    operator.peakMegabytes()));
+                    operator.peakMegabytes(),
+                    secondsOfStatus(cluster, agent, size)));
         }
+    }
+
+    private static double secondsOfStatus(LocalCluster cluster, LocalAgent agent, int clients) {
+        long start = System.nanoTime();
+        String status = cluster.ask(agent, "status").exits(2).stdout();
+        if (!status.contains(clients + " alive")) {
+            throw new AssertionError("not all clients are counted: " + status);
+        }
+        return (System.nanoTime() - start) / 1e9;
     }
 
     private static String cells(Samples row) {

@@ -48,14 +48,20 @@ final class AlarmDrill {
             case ALARMS_LOSS -> lossOfAll();
             case ALARMS_TOLERANCE -> missingServer();
             case ALARMS_CERTIFICATE -> certificate();
+            case ALARMS_DISK -> fullDisk();
             case ALARMS_DEPLOYMENT -> deployment();
+            case ALARMS_REFRESH -> refresh();
             default -> throw new IllegalStateException(scenario.label());
         }
     }
 
     private void form() {
-        stage.form(3);
+        formWithWrites();
         stage.endWrites();
+    }
+
+    private void formWithWrites() {
+        stage.form(3);
         // Otherwise the leaderless start of the cluster would count towards an alarm.
         stage.awaitAnyLog("\"leader\":1");
         awaitNextMinute();
@@ -110,22 +116,43 @@ final class AlarmDrill {
         awaitCalm();
     }
 
-    /// ECS deploys the servers, and then each instance is replaced.
+    private void fullDisk() {
+        form();
+        LocalAgent stopped = stage.follower();
+        stopped.stop();
+        try (SmallDisk disk = new SmallDisk(cluster, stopped)) {
+            LocalAgent server = stage.restart(stopped);
+            stage.awaitVoters(server, 3);
+            disk.fill();
+            await("disk");
+            Stage.require(showStatus(server) == 1, "the status is a warning");
+            String doctor = cluster.ask(server, "doctor", "agent").exits(1).stdout();
+            Stage.require(doctor.contains("runbook.md#disk"), "doctor names the disk: " + doctor);
+            disk.free();
+            awaitCalm();
+        }
+    }
+
     private void deployment() {
         try (EcsService ecs = new EcsService(stage, LocalAgent.Role.SERVER)) {
             form();
-            Instant began = Instant.now();
             stage.servers().forEach(ecs::adopt);
             ecs.awaitHealthy();
-            ecs.deploy();
-            for (LocalAgent old : stage.servers()) {
-                ecs.lose(old.spec());
-                stage.awaitVoters(ecs.adopt(stage.launch()), 3);
-            }
-            stage.letPass(Duration.ofMinutes(1));
-            for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(30)) {
-                Stage.require(raisedAt(at).isEmpty(), "no alarm at " + at + ": " + raisedAt(at));
-            }
+            requireCalmDuring(ecs::deploy);
+        }
+    }
+
+    private void refresh() {
+        formWithWrites();
+        requireCalmDuring(() -> new Replacement(stage).replace(stage.servers(), 1, Replacement.Order.TERMINATE));
+    }
+
+    private void requireCalmDuring(Runnable change) {
+        Instant began = Instant.now();
+        change.run();
+        stage.letPass(Duration.ofMinutes(2));
+        for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(30)) {
+            Stage.require(raisedAt(at).isEmpty(), "no alarm at " + at + ": " + raisedAt(at));
         }
     }
 

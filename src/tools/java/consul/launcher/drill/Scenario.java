@@ -83,7 +83,9 @@ enum Scenario {
     ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
     ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
     ALARMS_CERTIFICATE("the servers' certificate has 10 days left"),
-    ALARMS_DEPLOYMENT("a deployment and the replacement of each instance raise no alarm");
+    ALARMS_DISK("a server's disk fills up; needs user namespaces"),
+    ALARMS_DEPLOYMENT("a deployment of the servers raises no alarm"),
+    ALARMS_REFRESH("an instance refresh raises no alarm");
 
     private final String what;
 
@@ -103,7 +105,7 @@ enum Scenario {
 
     /// Those of `--alarms`, which take up to 20 minutes.
     static Set<Scenario> alarms() {
-        return EnumSet.range(ALARMS_OUTAGE, ALARMS_DEPLOYMENT);
+        return EnumSet.range(ALARMS_OUTAGE, ALARMS_REFRESH);
     }
 
     /// Those of `--secure`, which `--all` includes.
@@ -129,13 +131,16 @@ enum Scenario {
 
     /// Whether an autoscaling group with lifecycle hooks replaces the servers.
     boolean isReplacement() {
-        return this == SECURE_REFRESH || EnumSet.range(REFRESH, LIFETIME).contains(this);
+        return this == SECURE_REFRESH
+                || this == ALARMS_REFRESH
+                || EnumSet.range(REFRESH, LIFETIME).contains(this);
     }
 
     /// Whether it measures how long writes stop, which needs Consul's default timing.
     boolean measuresWrites() {
         return isReplacement()
                 || this == ECS_DEPLOYMENT
+                || this == ALARMS_DEPLOYMENT
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
