@@ -5,6 +5,7 @@ import consul.launcher.command.Diagnostics;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.ProcessCredentials;
 import consul.launcher.context.LauncherContext;
+import consul.launcher.datadir.Keyring;
 import consul.launcher.settings.ContainerSettings.Mode;
 import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
@@ -46,6 +47,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
         agent.role().ifPresent(role -> WatchNotes.add(settings, role, diagnostics));
         new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
         new PersistedTokenCheck(agent.explicit(), secrets, diagnostics).run(data);
+        warnOfOtherKeyring(new Keyring(data), secrets);
     }
 
     /// The further checks of `agent …`, whose flags the launcher derives.
@@ -93,6 +95,18 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
                 Optional<String> refusal = refusalToRead(Path.of(file));
                 refusal.ifPresent(
                         why -> diagnostics.warn(why + ", so Consul won't start: give it to Consul's user (chown)"));
+            }
+        }
+    }
+
+    /// Either may be the cluster's key, so neither is replaced by the other.
+    private void warnOfOtherKeyring(Keyring keyring, List<Secret> secrets) {
+        for (Secret secret : secrets) {
+            if (secret.key().equals("encrypt") && keyring.lacks(secret.value())) {
+                diagnostics.warn("Consul uses the gossip keys in " + keyring.file() + ", and that of "
+                        + secret.variable()
+                        + " isn't among them: if this agent can't join, it has missed a rotation, so"
+                        + " delete serf/*.keyring and restart it; if it is a member, finish the rotation");
             }
         }
     }

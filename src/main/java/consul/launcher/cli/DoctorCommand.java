@@ -12,6 +12,7 @@ import consul.launcher.command.AgentRole;
 import consul.launcher.context.AgentLocator;
 import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
+import consul.launcher.datadir.DataDamage;
 import consul.launcher.metadata.Identity;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.operator.aws.LifecycleActions;
@@ -55,6 +56,7 @@ final class DoctorCommand {
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
         new SettingsExam(settings.container(), report).run(planned);
+        new DataDamage(planned.dataDirectory()).problems().forEach(damage -> report.problem("data", damage));
         if (planned instanceof LaunchPlan plan) {
             checkData(plan, identity, running);
             plan.settingsWarnings().forEach(warning -> report.warning("settings", warning));
@@ -99,7 +101,6 @@ final class DoctorCommand {
     private void checkData(LaunchPlan plan, Identity identity, List<List<String>> running) {
         DataExam data = new DataExam(plan, report);
         data.checkOwner(identity);
-        data.checkDamage();
         if (running.isEmpty()) {
             data.checkStart();
         }

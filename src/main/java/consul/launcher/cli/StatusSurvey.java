@@ -134,6 +134,9 @@ final class StatusSurvey {
         if (settings.recovery().tag().isEmpty()) {
             return new Verdict(false, "can't work without TAG_KEY and TAG_VALUE");
         }
+        if (agent.leader() instanceof ApiAnswer.Ok(String leader) && leader.isEmpty()) {
+            return new Verdict(false, "see consul-launcher recovery status");
+        }
         ApiAnswer<List<Problem>> answer = new CoverageExam(agents).problems();
         if (!(answer instanceof ApiAnswer.Ok(List<Problem> problems))) {
             return new Verdict(false, "unknown: " + answer.describe());

@@ -35,7 +35,7 @@ final class StatusText {
                 disk         %s
                 recovery     %s
                 """.formatted(
-                yesOrNo(vitals.hasLeader()),
+                shown(status.hasLeader().map(StatusText::yesOrNo)),
                 shown(vitals.failureTolerance()),
                 shown(status.servers().survivesZone().map(StatusText::yesOrNo)),
                 clients,
@@ -79,7 +79,8 @@ final class StatusText {
             return "ok: nothing to do\n";
         }
         return status.findings().stream()
-                .map(finding -> lower(finding.level()) + ": " + finding.text() + ": see " + runbook(finding) + "\n")
+                .map(finding -> lower(finding.level()) + ": " + finding.text() + ": see "
+                        + Docs.runbook(finding.section()) + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -87,7 +88,7 @@ final class StatusText {
         Vitals vitals = status.vitals();
         return JsonText.of(JsonText.object(
                 "level", status.level(),
-                "leader", vitals.hasLeader(),
+                "leader", orNull(status.hasLeader()),
                 "waiting", vitals.waitsForPerson(),
                 "failureTolerance", orNull(vitals.failureTolerance()),
                 "survivesZone", orNull(status.servers().survivesZone()),
@@ -117,11 +118,8 @@ final class StatusText {
     }
 
     private static Object json(ClusterStatus.Finding finding) {
-        return JsonText.object("level", finding.level(), "text", finding.text(), "runbook", runbook(finding));
-    }
-
-    private static String runbook(ClusterStatus.Finding finding) {
-        return Docs.page("runbook.md") + "#" + finding.section();
+        return JsonText.object(
+                "level", finding.level(), "text", finding.text(), "runbook", Docs.runbook(finding.section()));
     }
 
     private static Object orNull(Optional<?> value) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,6 +58,13 @@ public record Member(String name, String address, int port, Status status, Map<S
     public int expectedServers() {
         String count = tags.getOrDefault("expect", "");
         return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+    }
+
+    /// How many fewer servers are alive than the living ones expect.
+    public static int missingServers(List<Member> members) {
+        List<Member> living = members.stream().filter(Member::isLiveServer).toList();
+        int expected = living.stream().mapToInt(Member::expectedServers).max().orElse(0);
+        return Math.max(0, expected - living.size());
     }
 
     /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.

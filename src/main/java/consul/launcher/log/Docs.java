@@ -20,4 +20,8 @@ public final class Docs {
         Path first = Path.of(System.getProperty("java.class.path", "").split(File.pathSeparator, 2)[0]);
         return first.endsWith("consul-launcher.jar") ? first.toAbsolutePath().normalize() : JAR_IN_IMAGE;
     }
+
+    public static String runbook(String section) {
+        return page("runbook.md") + "#" + section;
+    }
 }

@@ -31,6 +31,12 @@ public record ClusterStatus(
     /// @param section of the runbook
     public record Finding(Level level, String text, String section) {}
 
+    /// Empty if the agent is silent.
+    public Optional<Boolean> hasLeader() {
+        boolean isSilent = !vitals.hasLeader() && clients.isEmpty();
+        return isSilent ? Optional.empty() : Optional.of(vitals.hasLeader());
+    }
+
     public Level level() {
         return findings().stream()
                 .map(Finding::level)
@@ -42,7 +48,7 @@ public record ClusterStatus(
     public List<Finding> findings() {
         List<Finding> found = new ArrayList<>();
         if (!vitals.hasLeader()) {
-            found.add(new Finding(Level.CRITICAL, "this agent knows no leader, or is silent", "no-leader"));
+            found.add(ofMissingLeader());
         }
         if (vitals.waitsForPerson()) {
             String what = vitals.hasLeader() ? "a restore" : "a recovery's plan";
@@ -59,6 +65,12 @@ public record ClusterStatus(
         ofDisk().ifPresent(found::add);
         found.sort(Comparator.comparing(Finding::level).reversed());
         return found;
+    }
+
+    private Finding ofMissingLeader() {
+        return hasLeader().isPresent()
+                ? new Finding(Level.CRITICAL, "this agent knows no leader", "no-leader")
+                : new Finding(Level.CRITICAL, "this agent doesn't answer, so ask another server", "first");
     }
 
     private static Optional<Finding> ofCertificate(long days) {

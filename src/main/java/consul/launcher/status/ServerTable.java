@@ -44,7 +44,8 @@ public record ServerTable(List<Row> rows) {
         }
     }
 
-    /// The voters are those of the best log's configuration. A server that has left is listed only while it is one.
+    /// The voters are those of the best log's configuration. A server that has left is listed while it is one, or while
+    /// a server is missing: autopilot makes a failed server leave within seconds.
     public static ServerTable of(List<Member> members, List<AgentReport> answers) {
         Optional<AgentReport> best =
                 answers.stream().filter(answer -> !answer.raft().isBlank()).min(AgentReport.BEST_LOG_FIRST);
@@ -52,10 +53,11 @@ public record ServerTable(List<Row> rows) {
         best.ifPresent(log -> log.voters().forEach(voter -> unseenVoters.put(voter.id(), voter)));
         long longest = best.map(log -> log.raft().lastIndex()).orElse(0L);
 
+        boolean isOneMissing = Member.missingServers(members) > 0;
         List<Row> rows = new ArrayList<>();
         for (Member server : members.stream().filter(Member::isServer).toList()) {
             boolean votes = unseenVoters.remove(server.id().orElse("")) != null;
-            if (votes || server.status() != Member.Status.LEFT) {
+            if (votes || isOneMissing || server.status() != Member.Status.LEFT) {
                 Optional<AgentReport> answer =
                         answers.stream().filter(any -> any.isFrom(server)).findFirst();
                 rows.add(row(server, answer, best.isEmpty() ? Vote.UNKNOWN : vote(votes, answer), longest));

@@ -46,7 +46,8 @@ final class StatusConsulIT {
             assertTrue(text.contains("critical: this agent knows no leader"), text);
             assertTrue(text.contains("more failed servers: unknown"), text);
             survivor.kill();
-            cluster.ask(survivor, "status").exits(2);
+            String silent = cluster.ask(survivor, "status").exits(2).stdout();
+            assertTrue(silent.contains("leader       unknown"), silent);
         }
     }
 

@@ -12,6 +12,7 @@ import consul.launcher.tls.TlsException;
 import consul.launcher.variable.Part;
 import consul.launcher.variable.Problem;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,18 +47,23 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             report.problem(
                     "agent",
                     answer.describe(),
-                    "start it and look at its log; if it listens elsewhere, set CONSUL_HTTP_ADDR; for HTTPS,"
+                    "start it, or restart it if it hangs, and look at its log; if it listens elsewhere, set CONSUL_HTTP_ADDR; for HTTPS,"
                             + " CONSUL_CACERT, and CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY if it asks for a certificate");
             report.skipped("leader", "not known without the agent");
             return;
         }
         report.ok("agent", "answers at " + agent.address());
+        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
+        if (servers.checkCertificates(Instant.now())) {
+            report.skipped("leader", "not looked for before the certificates are valid");
+            return;
+        }
         if (leader.isEmpty()) {
             report.problem(
                     "leader",
                     "the agent knows none",
                     "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
-                            + " TCP and UDP 8301); too few servers means no quorum");
+                            + " TCP and UDP 8301); too few servers means no quorum: on a server, consul-launcher recovery status names the next step");
             return;
         }
         Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
@@ -70,6 +76,7 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             return;
         }
         report.ok("leader", leader);
+        servers.checkCount();
         new ClusterExam(agent, report).run(role, settings);
         if (agents.size() == 1) {
             checkServices(agent, agents.getFirst());

@@ -1,0 +1,57 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.consul.Member;
+import consul.launcher.log.Docs;
+import consul.launcher.tls.ServedCertificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks the servers that gossip lists, which needs no leader.
+///
+/// @param servers living or not
+record ServersExam(List<Member> servers, DoctorReport report) {
+
+    /// Reports that fewer servers live than the cluster expects.
+    void checkCount() {
+        int alive = living().size();
+        int missing = Member.missingServers(servers);
+        if (missing > 0) {
+            report.problem(
+                    "servers",
+                    "only " + alive + " of " + (alive + missing) + " are alive",
+                    "consul-launcher status shows them; see " + Docs.runbook("no-tolerance"));
+        }
+    }
+
+    /// Reports the servers whose certificate has expired. They keep the connections that they have, and get no new one.
+    ///
+    /// @return whether there is one
+    boolean checkCertificates(Instant now) {
+        List<String> expired = living().stream()
+                .filter(server -> hasExpired(server, now))
+                .map(Member::name)
+                .sorted()
+                .toList();
+        if (!expired.isEmpty()) {
+            report.problem(
+                    "servers",
+                    "the certificate of " + String.join(", ", expired) + " has expired, so no agent can connect",
+                    "renew it, and restart these servers together; see " + Docs.runbook("certificate"));
+        }
+        return !expired.isEmpty();
+    }
+
+    private static boolean hasExpired(Member server, Instant now) {
+        String port = server.tags().getOrDefault("port", "");
+        if (!server.tags().containsKey("use_tls") || !port.matches("[0-9]{1,5}")) {
+            return false;
+        }
+        Optional<Instant> end = ServedCertificate.end(server.address(), Integer.parseInt(port));
+        return end.filter(now::isAfter).isPresent();
+    }
+
+    private List<Member> living() {
+        return servers.stream().filter(Member::isLiveServer).toList();
+    }
+}

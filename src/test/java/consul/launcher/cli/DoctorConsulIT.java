@@ -1,0 +1,160 @@
+package consul.launcher.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.ServerCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import okhttp3.tls.HeldCertificate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// What `doctor` and the log say of real agents that need a person.
+@Execution(ExecutionMode.CONCURRENT)
+final class DoctorConsulIT {
+
+    private static final String OLD_KEY = "DoctorOldKey0123DoctorOldKey0123";
+    private static final String NEW_KEY = "DoctorNewKey0123DoctorNewKey0123";
+
+    @TempDir
+    private Path directory;
+
+    private final Map<String, String> variables = new TreeMap<>();
+
+    @Test
+    void namesAServerThatIsMissing() {
+        List<String> addresses = List.of("127.0.179.11", "127.0.179.12", "127.0.179.13");
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
+            List<LocalAgent> servers =
+                    addresses.stream().map(address -> start(cluster, address)).toList();
+            cluster.awaitFormed();
+
+            servers.getLast().kill();
+
+            awaitDoctor(cluster, servers.getFirst(), "only 2 of 3 are alive");
+            String missing = servers.getLast().spec().id();
+            servers.getFirst().awaitStatus(missing, "left");
+            String status = cluster.ask(servers.getFirst(), "status").stdout();
+            assertTrue(status.contains(missing), status);
+        }
+    }
+
+    @Test
+    void namesTheExpiredCertificateOfAnotherServer() throws IOException {
+        List<String> addresses = List.of("127.0.179.21", "127.0.179.22");
+        HeldCertificate authority =
+                new HeldCertificate.Builder().certificateAuthority(0).build();
+        HeldCertificate expired =
+                forServers(authority).validityInterval(0, 1000).build();
+        HeldCertificate renewed = forServers(authority).build();
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
+            startUnchecked(cluster, addresses.getFirst(), new ServerCertificate(authority, expired));
+            variables.putAll(new ServerCertificate(authority, renewed).variables());
+            LocalAgent deployed = start(cluster, addresses.getLast());
+
+            String said = awaitDoctor(cluster, deployed, "the certificate of old has expired");
+
+            assertFalse(said.contains("tag, security group"), said);
+        }
+    }
+
+    @Test
+    void namesAKeyringThatHasMissedARotationAndItsRemedyWorks() throws IOException {
+        List<String> addresses = List.of("127.0.179.31", "127.0.179.32");
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
+            variables.put("CONSUL_ENCRYPT", OLD_KEY);
+            LocalAgent early = start(cluster, addresses.getLast());
+            LocalCluster.until(early::logTail, early::answers);
+            early.stop();
+            variables.put("CONSUL_ENCRYPT", NEW_KEY);
+            start(cluster, addresses.getFirst());
+
+            LocalAgent deployed = start(cluster, addresses.getLast());
+
+            deployed.awaitLog("it has missed a rotation");
+            awaitDoctor(cluster, deployed, "delete serf/*.keyring");
+            deployed.stop();
+            Files.delete(deployed.data().resolve("serf/local.keyring"));
+            Files.delete(deployed.data().resolve("serf/remote.keyring"));
+            start(cluster, addresses.getLast());
+            cluster.awaitFormed();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.179.41, head", "127.0.179.42, end"})
+    void namesADamagedRaftStoreAndLeavesItAlone(String address, String lostPart) throws IOException {
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
+            LocalAgent sound = start(cluster, address);
+            cluster.awaitFormed();
+            sound.stop();
+            assertFalse(cluster.ask(sound, "doctor", "agent").stdout().contains("damaged"));
+            Path store = raftStore(sound);
+            byte[] bytes = Files.readAllBytes(store);
+            byte[] damaged = lostPart.equals("head") ? new byte[bytes.length] : Arrays.copyOf(bytes, 10_000);
+            Files.write(store, damaged);
+
+            LocalAgent again = start(cluster, address);
+
+            assertNotEquals(0, again.process().await().exitCode());
+            again.awaitLog(store + " is damaged");
+            awaitDoctor(cluster, again, "runbook.md#damaged-data");
+            assertArrayEquals(damaged, Files.readAllBytes(store));
+        }
+    }
+
+    private static Path raftStore(LocalAgent server) {
+        Path newer = server.data().resolve("raft/wal/wal-meta.db");
+        return Files.exists(newer) ? newer : server.data().resolve("raft/raft.db");
+    }
+
+    private static HeldCertificate.Builder forServers(HeldCertificate authority) {
+        return new HeldCertificate.Builder().signedBy(authority).addSubjectAlternativeName("server.dc1.consul");
+    }
+
+    private LocalAgent start(LocalCluster cluster, String address) {
+        variables.put("CONSUL_HTTP_ADDR", address + ":8500");
+        return cluster.start(spec(address), variables);
+    }
+
+    /// By the official script, since the launcher refuses a certificate that has expired.
+    private void startUnchecked(LocalCluster cluster, String address, ServerCertificate certificate)
+            throws IOException {
+        Path authority = Files.writeString(
+                directory.resolve("ca.pem"), certificate.authority().certificatePem());
+        Path own = Files.writeString(
+                directory.resolve("own.pem"), certificate.own().certificatePem());
+        Path key = Files.writeString(
+                directory.resolve("key.pem"), certificate.own().privateKeyPkcs8Pem());
+        String tls = "-hcl=ca_file=\"%s\" cert_file=\"%s\" key_file=\"%s\" verify_outgoing=true"
+                .formatted(authority, own, key);
+        cluster.start(LocalCluster.Entrypoint.SCRIPT, spec(address), Map.of(), List.of("-server", "-node=old", tls));
+    }
+
+    private static LocalAgent.Spec spec(String address) {
+        return LocalAgent.Spec.server("i-0ac000000000000" + address.substring(address.length() - 2), address);
+    }
+
+    private static String awaitDoctor(LocalCluster cluster, LocalAgent agent, String text) {
+        Supplier<String> doctor = () -> cluster.ask(agent, "doctor", "agent").stdout();
+        return LocalCluster.value(
+                () -> "'" + text + "' in " + doctor.get(),
+                () -> Optional.of(doctor.get()).filter(said -> said.contains(text)));
+    }
+}
