@@ -37,6 +37,7 @@ public final class Main {
     private static final int LAST = 60;
 
     private static final String CLIENT = "127.0.0.10";
+    private static final String CLIENT_INSTANCE = "i-0aa00000000000010";
 
     /// How often the running cluster is looked at.
     private static final Duration LOOK = Duration.ofMillis(300);
@@ -139,7 +140,9 @@ public final class Main {
         for (int i = 0; i < SERVERS; i++) {
             launch();
         }
-        start(LocalAgent.Spec.client("i-0aa00000000000010", CLIENT));
+        // Without the servers' tag, or it would count as one that may hold their data.
+        cluster.ec2().command("launch", "id=" + CLIENT_INSTANCE + ",address=" + CLIENT);
+        start(LocalAgent.Spec.client(CLIENT_INSTANCE, CLIENT));
         event("three servers and a client start, each by: consul-launcher run agent");
         cluster.awaitFormed();
         event("they are a cluster, whose leader is "
@@ -199,6 +202,7 @@ public final class Main {
                 "1m",
                 "CONSUL_SNAPSHOT_RESTORE",
                 recovery));
+        variables.put("CONSUL_STATUS_LOG", "demo");
         variables.putAll(secrets);
         if (spec.role() == LocalAgent.Role.CLIENT) {
             variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
