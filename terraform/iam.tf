@@ -25,7 +25,7 @@ locals {
   ]
 
   # For the whole bucket: without that right to list, S3 answers a missing object with 403.
-  keep_snapshots = flatten([for arn in aws_s3_bucket.snapshots[*].arn : [
+  keep_snapshots = flatten([for arn in local.bucket_arns : [
     { Effect = "Allow", Action = ["s3:ListBucket"], Resource = [arn] },
     { Effect = "Allow", Action = ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"], Resource = ["${arn}/${local.snapshot_prefix}/*"] },
   ]])
@@ -123,6 +123,13 @@ resource "aws_iam_instance_profile" "server" {
 resource "aws_iam_role_policy_attachment" "ecs_agent" {
   role       = aws_iam_role.instance.name
   policy_arn = "arn:${local.partition}:iam::aws:policy/service-role/AmazonEC2ContainerServiceforEC2Role"
+}
+
+resource "aws_iam_role_policy_attachment" "more" {
+  count = length(var.instance_policy_arns)
+
+  role       = aws_iam_role.instance.name
+  policy_arn = var.instance_policy_arns[count.index]
 }
 
 # Sessions alone. AWS's managed policy for them also reads every parameter of the account.

@@ -6,6 +6,12 @@ locals {
   launch_hook      = "launch"
   termination_hook = "leave"
 
+  join_ecs = <<-SCRIPT
+    #!/bin/sh
+    echo 'ECS_CLUSTER=${aws_ecs_cluster.server.name}' >>/etc/ecs/ecs.config
+    echo 'ECS_ENABLE_AWSLOGS_EXECUTIONROLE_OVERRIDE=true' >>/etc/ecs/ecs.config
+  SCRIPT
+
   machine = {
     x86_64 = { instance_type = "t3.small", ami = "amazon-linux-2023" }
     arm64  = { instance_type = "t4g.small", ami = "amazon-linux-2023/arm64" }
@@ -37,15 +43,19 @@ resource "aws_launch_template" "server" {
   name_prefix            = "${local.group_name}-"
   image_id               = var.ami_id == null ? terraform_data.ami.output : var.ami_id
   instance_type          = coalesce(var.instance_type, local.machine.instance_type)
-  vpc_security_group_ids = [aws_security_group.agent["server"].id]
+  vpc_security_group_ids = concat([aws_security_group.agent["server"].id], var.instance_security_group_ids)
   tags                   = var.tags
 
-  user_data = base64encode(<<-SCRIPT
-    #!/bin/sh
-    echo 'ECS_CLUSTER=${aws_ecs_cluster.server.name}' >>/etc/ecs/ecs.config
-    echo 'ECS_ENABLE_AWSLOGS_EXECUTIONROLE_OVERRIDE=true' >>/etc/ecs/ecs.config
-  SCRIPT
-  )
+  user_data = base64encode("${local.join_ecs}${var.user_data}")
+
+  dynamic "tag_specifications" {
+    for_each = length(var.tags) == 0 ? [] : ["volume", "network-interface"]
+
+    content {
+      resource_type = tag_specifications.value
+      tags          = var.tags
+    }
+  }
 
   iam_instance_profile {
     arn = aws_iam_instance_profile.server.arn
@@ -126,6 +136,9 @@ resource "aws_autoscaling_group" "server" {
   }
 
   lifecycle {
+    # Terraform would replace the group, and all servers at once, for any change of these.
+    ignore_changes = [initial_lifecycle_hook]
+
     precondition {
       condition     = length(distinct(data.aws_subnet.server[*].availability_zone)) >= 3
       error_message = "subnet_ids must be in at least three zones, so that a majority of the servers survives the loss of one."
@@ -138,4 +151,11 @@ resource "aws_autoscaling_group" "server" {
     aws_vpc_security_group_egress_rule.server,
     aws_vpc_security_group_ingress_rule.agent,
   ]
+}
+
+resource "aws_autoscaling_attachment" "ui" {
+  count = length(var.ui.target_group_arns)
+
+  autoscaling_group_name = aws_autoscaling_group.server.name
+  lb_target_group_arn    = var.ui.target_group_arns[count.index]
 }

@@ -33,10 +33,17 @@ locals {
     CONSUL_LAUNCH_HOOK       = local.launch_hook
     CONSUL_TERMINATION_HOOK  = local.termination_hook
   }
-  snapshot_environment = var.snapshots ? { CONSUL_SNAPSHOT_URL = "s3://${aws_s3_bucket.snapshots[0].bucket}/${local.snapshot_prefix}" } : {}
+  snapshot_environment = var.snapshots ? { CONSUL_SNAPSHOT_URL = "s3://${local.bucket}/${local.snapshot_prefix}" } : {}
+
+  modes = {
+    CONSUL_QUORUM_RECOVERY  = var.quorum_recovery
+    CONSUL_SERVER_ACCESS    = var.server_access
+    CONSUL_SNAPSHOT_RESTORE = var.snapshot_restore
+  }
+  chosen_environment = merge({ for name, mode in local.modes : name => mode if mode != null }, var.server_environment)
 
   # The hook holds a hung instance for 120 s, and EC2 says terminated a minute later. That time counts as possible loss.
-  recovers_by_itself   = lower(lookup(var.server_environment, "CONSUL_QUORUM_RECOVERY", "")) == "auto"
+  recovers_by_itself   = lower(lookup(local.chosen_environment, "CONSUL_QUORUM_RECOVERY", "")) == "auto"
   recovery_environment = local.recovers_by_itself ? { CONSUL_QUORUM_RECOVERY_MAX_LOSS = "5m" } : {}
 
   example_environment = {
@@ -50,7 +57,7 @@ locals {
       local.snapshot_environment,
       local.recovery_environment,
       local.status_environment,
-      var.server_environment,
+      local.chosen_environment,
     )
     client = merge(local.example_environment.client, local.common_environment, var.client_environment)
   }
@@ -58,10 +65,30 @@ locals {
   client_cluster_arn = var.existing_cluster == null ? aws_ecs_cluster.client[0].arn : var.existing_cluster.arn
 }
 
+# What the cluster was made with. Another name replaces all servers at once, and another datacenter parts them.
+resource "terraform_data" "identity" {
+  input = "${var.name} in ${var.datacenter}"
+
+  lifecycle {
+    ignore_changes = [input]
+  }
+}
+
 # The servers' own cluster. In a shared one ECS would place applications on the instances that hold Consul's secrets.
 resource "aws_ecs_cluster" "server" {
   name = "${var.name}-server"
   tags = var.tags
+
+  lifecycle {
+    precondition {
+      condition     = terraform_data.identity.output == "${var.name} in ${var.datacenter}"
+      error_message = "This cluster is ${terraform_data.identity.output}, and a new name or datacenter ends it. See 'Changes' in the module's README."
+    }
+  }
+}
+
+data "aws_ecs_cluster" "server" {
+  cluster_name = aws_ecs_cluster.server.name
 }
 
 resource "aws_ecs_cluster" "client" {
@@ -88,6 +115,9 @@ resource "aws_ecs_task_definition" "agent" {
   task_role_arn            = aws_iam_role.task[each.key].arn
   execution_role_arn       = aws_iam_role.execution[each.key].arn
   tags                     = var.tags
+
+  # Earlier revisions are the way back.
+  skip_destroy = true
 
   container_definitions = jsonencode([merge(local.example_containers[each.key], {
     image       = var.image
@@ -122,6 +152,7 @@ resource "aws_ecs_service" "server" {
   task_definition = aws_ecs_task_definition.agent["server"].arn
   desired_count   = var.servers
   launch_type     = "EC2"
+  propagate_tags  = "SERVICE"
   tags            = var.tags
 
   # One server at a time. 67 % of three rounds up to three and would block every deployment.
@@ -129,8 +160,8 @@ resource "aws_ecs_service" "server" {
   deployment_maximum_percent         = 100
   availability_zone_rebalancing      = "DISABLED"
 
-  # A rotated token exists once a server that has it leads. Clients must not get it earlier.
-  wait_for_steady_state = var.rotation.agent_token > 1 || var.rotation.default_token > 1
+  # Clients get a new image or token only after the servers have worked with it.
+  wait_for_steady_state = true
 
   # No rollback: an older Consul may not read a newer one's data.
   deployment_circuit_breaker {
@@ -143,7 +174,16 @@ resource "aws_ecs_service" "server" {
   }
 
   timeouts {
+    create = "30m"
     update = "60m"
+  }
+
+  lifecycle {
+    # ECS and the group would each choose two servers to end, and not the same two.
+    precondition {
+      condition     = data.aws_ecs_cluster.server.running_tasks_count <= var.servers
+      error_message = "More than ${var.servers} servers run, so the group has to shrink first. See 'Changes' in the module's README."
+    }
   }
 
   depends_on = [aws_iam_role_policy.execution, aws_iam_role_policy.task]
@@ -166,6 +206,7 @@ resource "aws_ecs_service" "client" {
   task_definition                    = aws_ecs_task_definition.agent["client"].arn
   scheduling_strategy                = "DAEMON"
   launch_type                        = "EC2"
+  propagate_tags                     = "SERVICE"
   deployment_minimum_healthy_percent = coalesce(var.client_minimum_healthy_percent, local.client_percent)
   tags                               = var.tags
 

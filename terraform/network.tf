@@ -79,3 +79,15 @@ resource "aws_vpc_security_group_ingress_rule" "api" {
   to_port           = 8501
   tags              = var.tags
 }
+
+resource "aws_vpc_security_group_ingress_rule" "ui" {
+  count = length(var.ui.security_group_ids)
+
+  description                  = "API and UI by HTTPS"
+  security_group_id            = aws_security_group.agent["server"].id
+  referenced_security_group_id = var.ui.security_group_ids[count.index]
+  ip_protocol                  = "tcp"
+  from_port                    = 8501
+  to_port                      = 8501
+  tags                         = var.tags
+}

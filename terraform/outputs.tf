@@ -66,7 +66,7 @@ output "certificate_expiry" {
 
 output "snapshot_bucket" {
   description = "The bucket of the snapshots. Null without `snapshots`."
-  value       = one(aws_s3_bucket.snapshots[*].bucket)
+  value       = local.bucket
 }
 
 output "task_role_names" {

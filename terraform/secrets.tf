@@ -69,9 +69,20 @@ resource "aws_secretsmanager_secret_version" "random" {
   secret_string_wo_version = var.rotation[each.key]
 }
 
+# The provider plans an update for a text that isn't known yet, and fails when it needs a replacement (its issue 47907).
+resource "terraform_data" "pem_hash" {
+  for_each = local.pem_secrets
+
+  triggers_replace = sha256(local.pem_texts[each.key])
+}
+
 resource "aws_secretsmanager_secret_version" "pem" {
   for_each = local.pem_secrets
 
   secret_id     = aws_secretsmanager_secret.this[each.key].arn
   secret_string = local.pem_texts[each.key]
+
+  lifecycle {
+    replace_triggered_by = [terraform_data.pem_hash[each.key]]
+  }
 }

@@ -2,10 +2,14 @@
 
 locals {
   snapshot_prefix = "consul"
+  creates_bucket  = var.snapshots && var.existing_bucket == null
+
+  bucket      = var.snapshots && var.existing_bucket != null ? var.existing_bucket.name : one(aws_s3_bucket.snapshots[*].bucket)
+  bucket_arns = var.snapshots ? ["arn:${local.partition}:s3:::${local.bucket}"] : []
 }
 
 resource "aws_s3_bucket" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket_prefix = "${var.name}-snapshots-"
   force_destroy = var.snapshots_force_destroy
@@ -13,7 +17,7 @@ resource "aws_s3_bucket" "snapshots" {
 }
 
 resource "aws_s3_bucket_public_access_block" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket                  = aws_s3_bucket.snapshots[0].id
   block_public_acls       = true
@@ -23,7 +27,7 @@ resource "aws_s3_bucket_public_access_block" "snapshots" {
 }
 
 resource "aws_s3_bucket_server_side_encryption_configuration" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket = aws_s3_bucket.snapshots[0].id
 
@@ -35,7 +39,7 @@ resource "aws_s3_bucket_server_side_encryption_configuration" "snapshots" {
 }
 
 resource "aws_s3_bucket_versioning" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket = aws_s3_bucket.snapshots[0].id
 
@@ -46,7 +50,7 @@ resource "aws_s3_bucket_versioning" "snapshots" {
 
 # What the launcher deletes can be had back for a month.
 resource "aws_s3_bucket_lifecycle_configuration" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket = aws_s3_bucket.snapshots[0].id
 
@@ -69,7 +73,7 @@ resource "aws_s3_bucket_lifecycle_configuration" "snapshots" {
 }
 
 resource "aws_s3_bucket_policy" "snapshots" {
-  count = var.snapshots ? 1 : 0
+  count = local.creates_bucket ? 1 : 0
 
   bucket = aws_s3_bucket.snapshots[0].id
   policy = jsonencode({
@@ -85,4 +89,22 @@ resource "aws_s3_bucket_policy" "snapshots" {
   })
 
   depends_on = [aws_s3_bucket_public_access_block.snapshots]
+}
+
+# Terraform deletes a bucket's protections first, and only then finds that it isn't empty. This ends a destroy before that.
+resource "terraform_data" "bucket_guard" {
+  count = local.creates_bucket ? 1 : 0
+
+  input = var.snapshots_force_destroy
+
+  provisioner "local-exec" {
+    when    = destroy
+    command = self.input ? "exit 0" : "echo The bucket of the snapshots is kept: see Destroying in the README of the module. && exit 1"
+  }
+
+  depends_on = [
+    aws_s3_bucket_lifecycle_configuration.snapshots,
+    aws_s3_bucket_policy.snapshots,
+    aws_s3_bucket_server_side_encryption_configuration.snapshots,
+  ]
 }

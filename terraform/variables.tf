@@ -111,6 +111,27 @@ variable "volume_size" {
   nullable    = false
 }
 
+variable "instance_security_group_ids" {
+  description = "More security groups for the servers' instances."
+  type        = list(string)
+  default     = []
+  nullable    = false
+}
+
+variable "instance_policy_arns" {
+  description = "More managed policies for the servers' instances."
+  type        = list(string)
+  default     = []
+  nullable    = false
+}
+
+variable "user_data" {
+  description = "Lines of sh that a server's instance runs at its first boot, after the module's."
+  type        = string
+  default     = ""
+  nullable    = false
+}
+
 variable "server_memory" {
   description = "MiB for a server's task. Without it as in `server-task.json`."
   type        = number
@@ -131,6 +152,39 @@ variable "client_minimum_healthy_percent" {
   validation {
     condition     = var.client_minimum_healthy_percent == null ? true : var.client_minimum_healthy_percent >= 0 && var.client_minimum_healthy_percent < 100
     error_message = "The share must be from 0 to 99: an old client has to stop before the new one starts."
+  }
+}
+
+variable "server_access" {
+  description = "`shared`, or `strict`: [what a client's tokens allow at a server](../docs/acl.md#between-clients-and-servers). Without it `shared`."
+  type        = string
+  default     = null
+
+  validation {
+    condition     = contains(["shared", "strict"], coalesce(var.server_access, "shared"))
+    error_message = "The mode must be one of shared, strict."
+  }
+}
+
+variable "quorum_recovery" {
+  description = "`advise`, `auto` or `off`: who [recovers a lost quorum](../docs/recovery.md). Without it `advise`."
+  type        = string
+  default     = null
+
+  validation {
+    condition     = contains(["advise", "auto", "off"], coalesce(var.quorum_recovery, "advise"))
+    error_message = "The mode must be one of advise, auto, off."
+  }
+}
+
+variable "snapshot_restore" {
+  description = "`advise`, `auto` or `off`: who [restores a lost cluster](../docs/snapshots.md). Without it `advise`."
+  type        = string
+  default     = null
+
+  validation {
+    condition     = contains(["advise", "auto", "off"], coalesce(var.snapshot_restore, "advise"))
+    error_message = "The mode must be one of advise, auto, off."
   }
 }
 
@@ -165,8 +219,14 @@ variable "snapshots" {
   nullable    = false
 }
 
+variable "existing_bucket" {
+  description = "A bucket of yours for the snapshots, such as that of a destroyed cluster. They are below `consul/`. You protect it."
+  type        = object({ name = string })
+  default     = null
+}
+
 variable "snapshots_force_destroy" {
-  description = "Whether Terraform may delete that bucket with snapshots in it."
+  description = "Whether Terraform may delete the module's bucket, with all snapshots."
   type        = bool
   default     = false
   nullable    = false
@@ -252,6 +312,16 @@ variable "api_cidr_blocks" {
     condition     = alltrue([for block in var.api_cidr_blocks : can(cidrnetmask(block))])
     error_message = "Each network must have the form 10.0.0.0/16."
   }
+}
+
+variable "ui" {
+  description = "For a load balancer: target groups for HTTPS at port 8501 that get the servers, and security groups that may reach that port."
+  type = object({
+    target_group_arns  = optional(list(string), [])
+    security_group_ids = optional(list(string), [])
+  })
+  default  = {}
+  nullable = false
 }
 
 variable "session_manager" {

@@ -5,6 +5,9 @@ mock_provider "aws" {
 }
 
 variables {
+  # The tests end with a destroy.
+  snapshots_force_destroy = true
+
   vpc_id     = "vpc-0123456789abcdef0"
   subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
   image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:1.21"
@@ -19,8 +22,8 @@ run "three_servers_by_default" {
   }
 
   assert {
-    condition     = aws_autoscaling_group.server.wait_for_capacity_timeout == "0" && !aws_ecs_service.server.wait_for_steady_state
-    error_message = "Group and service must not wait for each other."
+    condition     = aws_autoscaling_group.server.wait_for_capacity_timeout == "0" && aws_ecs_service.server.wait_for_steady_state
+    error_message = "Only the service must wait: clients follow it, and the group's instances need it."
   }
 
   assert {
@@ -117,11 +120,6 @@ run "rotation_changes_only_what_is_asked_for" {
   }
 
   assert {
-    condition     = aws_ecs_service.server.wait_for_steady_state
-    error_message = "Clients must get a new token after the servers."
-  }
-
-  assert {
     condition     = length(regexall("BEGIN CERTIFICATE", aws_secretsmanager_secret_version.pem["tls_ca"].secret_string)) == 2
     error_message = "Agents must trust both CAs."
   }
@@ -137,8 +135,81 @@ run "rotation_changes_only_what_is_asked_for" {
   }
 }
 
+run "another_datacenter_is_refused" {
+  command = plan
+
+  variables {
+    datacenter = "west"
+  }
+
+  expect_failures = [aws_ecs_cluster.server]
+}
+
+run "the_service_shrinks_only_after_the_group" {
+  command = plan
+
+  override_data {
+    target = data.aws_ecs_cluster.server
+    values = { running_tasks_count = 5 }
+  }
+
+  expect_failures = [aws_ecs_service.server]
+}
+
+run "more_inputs_reach_their_resources" {
+  command = plan
+
+  variables {
+    quorum_recovery             = "auto"
+    snapshot_restore            = "off"
+    server_access               = "strict"
+    existing_bucket             = { name = "kept" }
+    ui                          = { target_group_arns = ["arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/ui/1"], security_group_ids = ["sg-ui"] }
+    instance_security_group_ids = ["sg-more"]
+    instance_policy_arns        = ["arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy"]
+    user_data                   = "echo more"
+    tags                        = { team = "ours" }
+  }
+
+  assert {
+    condition = [for name in ["QUORUM_RECOVERY", "QUORUM_RECOVERY_MAX_LOSS", "SNAPSHOT_RESTORE", "SERVER_ACCESS", "SNAPSHOT_URL"] :
+      local.environment.server["CONSUL_${name}"]
+    ] == ["auto", "5m", "off", "strict", "s3://kept/consul"]
+    error_message = "The modes and the bucket must reach the servers."
+  }
+
+  assert {
+    condition     = length(aws_s3_bucket.snapshots) == 0 && strcontains(aws_iam_role_policy.task["server"].policy, "arn:aws:s3:::kept/consul/*")
+    error_message = "The servers must be allowed to use the existing bucket."
+  }
+
+  assert {
+    condition     = length(aws_autoscaling_attachment.ui) == 1 && aws_vpc_security_group_ingress_rule.ui[0].referenced_security_group_id == "sg-ui"
+    error_message = "The load balancer must reach the servers."
+  }
+
+  assert {
+    condition     = contains(aws_launch_template.server.vpc_security_group_ids, "sg-more") && length(aws_iam_role_policy_attachment.more) == 1
+    error_message = "The instances must get the group and the policy."
+  }
+
+  assert {
+    condition     = endswith(base64decode(aws_launch_template.server.user_data), "ecs.config\necho more")
+    error_message = "The user's lines must follow the module's."
+  }
+
+  assert {
+    condition     = aws_launch_template.server.tag_specifications[0].tags.team == "ours" && aws_ecs_service.client.propagate_tags == "SERVICE"
+    error_message = "Disks and tasks must get the tags."
+  }
+}
+
 run "five_arm_servers_with_existing_cluster_and_tls_without_snapshots" {
   command = plan
+
+  plan_options {
+    replace = [terraform_data.identity]
+  }
 
   variables {
     servers             = 5
