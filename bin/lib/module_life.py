@@ -1,0 +1,237 @@
+"""The program behind bin/module-life: module_life.py TOOLS DIRECTORY. DIRECTORY has the modules `released` and `tried`."""
+
+import json
+import os
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import boto3  # type: ignore[import-not-found]
+from moto.s3.models import s3_backends  # type: ignore[import-not-found]
+from moto_shim import ACCOUNT, PORT, REGION, Json, Shim
+
+TOOLS = Path(sys.argv[1])
+WORK = Path(sys.argv[2])
+MODULE = "module.consul."
+GROUP = "aws_autoscaling_group.server"
+SNAPSHOT = "consul/kept.snap"
+ENVIRONMENT = {
+    "PATH": os.environ["PATH"],
+    "HOME": str(WORK),
+    "AWS_ENDPOINT_URL": f"http://127.0.0.1:{PORT}",
+    # Its host names begin with the account, so the shim is their proxy.
+    "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.invalid",
+    "HTTP_PROXY": f"http://127.0.0.1:{PORT}",
+    "NO_PROXY": "127.0.0.1",
+    "AWS_DEFAULT_REGION": REGION,
+    "AWS_ACCESS_KEY_ID": "mock",
+    "AWS_SECRET_ACCESS_KEY": "mock",
+    "AWS_EC2_METADATA_DISABLED": "true",
+    "AWS_MAX_ATTEMPTS": "2",
+    "MOTO_IAM_LOAD_MANAGED_POLICIES": "true",
+    "CHECKPOINT_DISABLE": "1",
+}
+
+
+def require(holds: object, what: str) -> None:
+    if not holds:
+        raise AssertionError(what)
+
+
+def aws(service: str) -> Any:
+    return boto3.client(service)
+
+
+class Cluster:
+    """A root module with its state."""
+
+    def __init__(self, name: str, inputs: Json) -> None:
+        self.directory = WORK / name
+        self.directory.mkdir()
+        self.inputs: Json = inputs | {"name": name, "image": "registry.example/consul:1"}
+
+    def use(self, revision: str) -> None:
+        self.inputs["source"] = f"../{revision}/terraform"
+        self.succeeds("init", f"-plugin-dir={TOOLS}/plugins")
+
+    def run(self, command: str, *arguments: str, **changes: object) -> subprocess.CompletedProcess[str]:
+        """The changes of the inputs hold for this run alone."""
+        root = {"provider": {"aws": {"s3_use_path_style": True}}, "module": {"consul": self.inputs | changes}}
+        (self.directory / "main.tf.json").write_text(json.dumps(root))
+        approval = ["-auto-approve"] if command in ("apply", "destroy") else []
+        words = [f"{TOOLS}/bin/terraform", command, "-no-color", *approval, *arguments]
+        return subprocess.run(words, cwd=self.directory, capture_output=True, text=True, check=False)
+
+    def succeeds(self, command: str, *arguments: str) -> str:
+        result = self.run(command, *arguments)
+        require(result.returncode == 0, result.stderr)
+        return result.stdout
+
+    def apply(self, *arguments: str, **changes: object) -> None:
+        self.inputs.update(changes)
+        self.succeeds("apply", *arguments)
+
+    def planned(self) -> dict[str, list[str]]:
+        """The actions of each resource that would change."""
+        self.succeeds("plan", "-out=plan")
+        changes = json.loads(self.succeeds("show", "-json", "plan"))["resource_changes"]
+        actions = {each["address"].removeprefix(MODULE): each["change"]["actions"] for each in changes}
+        return {address: action for address, action in actions.items() if action != ["no-op"]}
+
+
+class Life:
+    """The steps, in their order. Each begins where the one before has ended."""
+
+    def __init__(self, shim: Shim) -> None:
+        self.ecs = shim.services
+        vpc = aws("ec2").create_vpc(CidrBlock="10.0.0.0/16")["Vpc"]["VpcId"]
+        subnets = [
+            aws("ec2").create_subnet(VpcId=vpc, CidrBlock=f"10.0.{number}.0/24", AvailabilityZone=REGION + zone)
+            for number, zone in enumerate("abc")
+        ]
+        ami = aws("ec2").describe_images()["Images"][0]["ImageId"]
+        inputs = {"vpc_id": vpc, "subnet_ids": [each["Subnet"]["SubnetId"] for each in subnets], "ami_id": ami}
+        self.old = Cluster("old", inputs)
+        self.new = Cluster("new", inputs)
+        self.bucket = ""
+
+    def steps(self) -> list[Callable[[], None]]:
+        return [
+            self.a_released_state_is_upgraded_in_place,
+            self.destroy_keeps_the_snapshots_protected,
+            self.a_failed_first_deployment_fails_apply,
+            self.a_second_apply_works_and_leaves_nothing_to_plan,
+            self.the_servers_get_the_kept_bucket,
+            self.clients_get_no_image_that_fails_on_the_servers,
+            self.the_former_task_definition_stays,
+            self.tokens_and_the_gossip_key_rotate,
+            self.another_datacenter_is_refused,
+            self.the_group_shrinks_before_the_service,
+            self.the_certificate_and_the_authority_rotate,
+            self.the_kept_bucket_is_deleted_on_request,
+        ]
+
+    def a_released_state_is_upgraded_in_place(self) -> None:
+        self.old.use("released")
+        self.old.apply()
+        self.old.use("tried")
+        deleted = [address for address, actions in self.old.planned().items() if "delete" in actions]
+        require(all(address.startswith("aws_ecs_task_definition.") for address in deleted), f"it deletes {deleted}")
+        self.old.apply()
+
+    def destroy_keeps_the_snapshots_protected(self) -> None:
+        self.bucket = aws("s3").list_buckets()["Buckets"][0]["Name"]
+        # Not by the API, where the bucket's policy refuses plain HTTP.
+        store = s3_backends[ACCOUNT]["aws"]
+        store.put_object(self.bucket, SNAPSHOT, b"state")
+        require(self.old.run("destroy").returncode != 0, "destroy doesn't say that it kept the bucket")
+        require(not aws("autoscaling").describe_auto_scaling_groups()["AutoScalingGroups"], "the group is left")
+        bucket = store.get_bucket(self.bucket)
+        require(bucket.policy and bucket.public_access_block and bucket.is_versioned, "a protection is gone")
+        require(store.get_object(self.bucket, SNAPSHOT), "the snapshot is gone")
+
+    def a_failed_first_deployment_fails_apply(self) -> None:
+        if "existing_bucket" in (WORK / "tried/terraform/variables.tf").read_text():
+            self.new.inputs["existing_bucket"] = {"name": self.bucket}
+        self.new.use("tried")
+        self.require_failed_deployment()
+
+    def a_second_apply_works_and_leaves_nothing_to_plan(self) -> None:
+        self.new.apply()
+        require(self.ecs.by_name["new-server"]["runningCount"] == 3, "no server runs")
+        planned = self.new.planned()
+        require(not planned, f"it plans {planned}")
+
+    def the_servers_get_the_kept_bucket(self) -> None:
+        store = {"name": "CONSUL_SNAPSHOT_URL", "value": f"s3://{self.bucket}/consul"}
+        require(store in self.container("server")["environment"], "they have another one")
+
+    def clients_get_no_image_that_fails_on_the_servers(self) -> None:
+        before = self.container("client")["image"]
+        self.require_failed_deployment(image="registry.example/consul:mistyped")
+        require(self.container("client")["image"] == before, "the clients have it")
+
+    def the_former_task_definition_stays(self) -> None:
+        former = self.ecs.by_name["new-server"]["taskDefinition"]
+        self.new.apply(image="registry.example/consul:2")
+        require(self.container("client")["image"].endswith(":2"), "the clients lack the new image")
+        require(former in aws("ecs").list_task_definitions(status="ACTIVE")["taskDefinitionArns"], "it is gone")
+
+    def tokens_and_the_gossip_key_rotate(self) -> None:
+        rotation = {"gossip_key": 2, "management_token": 2, "agent_token": 2, "default_token": 2}
+        tokens = {f"CONSUL_ACL_{kind}_TOKEN" for kind in ("MANAGEMENT", "AGENT", "DEFAULT")}
+        self.require_rotation(tokens | {"CONSUL_ENCRYPT"}, rotation=rotation)
+
+    def another_datacenter_is_refused(self) -> None:
+        require("ends it" in self.new.run("plan", datacenter="west").stderr, "it is planned")
+
+    def the_group_shrinks_before_the_service(self) -> None:
+        self.new.apply(servers=5)
+        self.ecs.running_servers = 5
+        require("shrink first" in self.new.run("plan", servers=3).stderr, "both shrink at once")
+        self.new.apply(f"-target={MODULE}{GROUP}", servers=3)
+        require(self.ecs.by_name["new-server"]["desiredCount"] == 5, "the service has shrunk with the group")
+        self.ecs.running_servers = 3
+        self.new.apply()
+        require(self.ecs.by_name["new-server"]["desiredCount"] == 3, "the service hasn't shrunk")
+
+    def the_certificate_and_the_authority_rotate(self) -> None:
+        rotation = self.new.inputs["rotation"] | {"server_certificate": 2}
+        self.require_rotation({"CONSUL_TLS_CERT", "CONSUL_TLS_KEY"}, rotation=rotation)
+        self.require_rotation({"CONSUL_TLS_CA"}, certificate_authorities=["1", "2"])
+        self.require_rotation({"CONSUL_TLS_CERT"}, certificate_authorities=["2", "1"])
+        self.require_rotation({"CONSUL_TLS_CA"}, certificate_authorities=["2"])
+
+    def the_kept_bucket_is_deleted_on_request(self) -> None:
+        self.new.succeeds("destroy")
+        self.old.apply(f"-target={MODULE}terraform_data.bucket_guard", snapshots_force_destroy=True)
+        self.old.succeeds("destroy")
+        require(not aws("s3").list_buckets()["Buckets"], "it is left")
+
+    def require_failed_deployment(self, **changes: object) -> None:
+        self.ecs.fails = True
+        result = self.new.run("apply", **changes)
+        self.ecs.fails = False
+        require("circuit breaker" in result.stderr, f"apply exits with {result.returncode}: {result.stderr}")
+
+    def require_rotation(self, variables: set[str], **changes: object) -> None:
+        before = self.secrets()
+        self.new.apply(**changes)
+        changed = {name for name, value in self.secrets().items() if value != before[name]}
+        require(changed == variables, f"{changes} changes {changed}")
+
+    def container(self, agent: str) -> Json:
+        arn = self.ecs.by_name[f"new-{agent}"]["taskDefinition"]
+        container: Json = aws("ecs").describe_task_definition(taskDefinition=arn)["taskDefinition"]["containerDefinitions"][0]
+        return container
+
+    def secrets(self) -> dict[str, str]:
+        """What a new task of the servers gets."""
+        values = {}
+        for secret in self.container("server")["secrets"]:
+            arn, version = secret["valueFrom"].split(":::")
+            values[secret["name"]] = aws("secretsmanager").get_secret_value(SecretId=arn, VersionId=version)["SecretString"]
+        return values
+
+
+def main() -> int:
+    os.environ.clear()
+    os.environ.update(ENVIRONMENT)
+    shim = Shim()
+    shim.start()
+    exit_code = 0
+    for step in Life(shim).steps():
+        name = step.__name__.replace("_", " ")
+        try:
+            step()
+            print(f"ok      {name}", flush=True)
+        except AssertionError as failure:
+            print(f"FAILED  {name}: {failure}", flush=True)
+            exit_code = 1
+    return exit_code
+
+
+if __name__ == "__main__":
+    sys.exit(main())

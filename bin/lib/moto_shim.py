@@ -1,0 +1,135 @@
+"""moto with what the module needs beyond it. terraform/README.md says what this hides."""
+
+import io
+import json
+import logging
+import re
+import time
+from collections.abc import Callable, Iterable
+from threading import Thread
+from typing import Any
+from urllib.parse import parse_qs
+
+from moto.moto_server import werkzeug_app  # type: ignore[import-not-found]
+from werkzeug.serving import make_server  # type: ignore[import-not-found]
+
+Json = dict[str, Any]
+
+PORT = 5000
+REGION = "eu-central-1"
+ACCOUNT = "123456789012"
+
+
+class Services:
+    """ECS's services, of which moto forgets most. A deployment ends at once, as `fails` says."""
+
+    def __init__(self) -> None:
+        self.fails = False
+        self.running_servers = 0
+        self.by_name: dict[str, Json] = {}
+        self.deployments: dict[str, Json] = {}
+
+    def answer(self, action: str, request: Json) -> Json | None:
+        """None for an action that is moto's."""
+        actions: dict[str, Callable[[Json], Json]] = {
+            "CreateService": self._create,
+            "UpdateService": self._update,
+            "DeleteService": self._delete,
+            "DescribeServices": self._describe,
+            "ListServiceDeployments": self._list_deployments,
+            "DescribeServiceDeployments": self._describe_deployments,
+        }
+        return actions[action](request) if action in actions else None
+
+    def _create(self, request: Json) -> Json:
+        name = request["serviceName"]
+        self.by_name[name] = {
+            "serviceArn": f"{request['cluster'].replace(':cluster/', ':service/')}/{name}",
+            "clusterArn": request["cluster"],
+            "status": "ACTIVE",
+            "desiredCount": 0,
+            "deploymentController": {"type": "ECS"},
+            "deploymentConfiguration": {},
+        }
+        return self._update(request | {"service": name})
+
+    def _update(self, request: Json) -> Json:
+        service = self._named(request["service"])
+        configuration = service["deploymentConfiguration"] | request.get("deploymentConfiguration", {})
+        service.update(request, deploymentConfiguration=configuration)
+        service["runningCount"] = 0 if self.fails else service["desiredCount"]
+        number = str(len(self.deployments))
+        state = "FAILED" if self.fails else "COMPLETED"
+        service["deployments"] = [
+            {"id": f"ecs-svc/{number}", "status": "PRIMARY", "rolloutState": state, "createdAt": time.time()}
+        ]
+        arn = f"{service['serviceArn'].replace(':service/', ':service-deployment/')}/{number}"
+        self.deployments[arn] = {
+            "serviceDeploymentArn": arn,
+            "serviceArn": service["serviceArn"],
+            "targetServiceRevisionArn": f"{service['serviceArn'].replace(':service/', ':service-revision/')}/{number}",
+            "status": "STOPPED" if self.fails else "SUCCESSFUL",
+            "statusReason": "the circuit breaker has tripped" if self.fails else "",
+        }
+        return {"service": service}
+
+    def _delete(self, request: Json) -> Json:
+        service = self._named(request["service"])
+        service["status"] = "INACTIVE"
+        return {"service": service}
+
+    def _describe(self, request: Json) -> Json:
+        return {"services": [self._named(name) for name in request["services"]], "failures": []}
+
+    def _list_deployments(self, request: Json) -> Json:
+        arn = self._named(request["service"])["serviceArn"]
+        own = [each for each in self.deployments.values() if each["serviceArn"] == arn]
+        return {"serviceDeployments": own[::-1]}
+
+    def _describe_deployments(self, request: Json) -> Json:
+        return {"serviceDeployments": [self.deployments[arn] for arn in request["serviceDeploymentArns"]]}
+
+    def _named(self, name_or_arn: str) -> Json:
+        return self.by_name[name_or_arn.split("/")[-1]]
+
+
+class Shim:
+    """A WSGI application in front of moto's."""
+
+    def __init__(self) -> None:
+        self.services = Services()
+        self._moto = werkzeug_app.DomainDispatcherApplication(werkzeug_app.create_backend_app)
+
+    def start(self) -> None:
+        logging.getLogger("werkzeug").setLevel(logging.ERROR)
+        Thread(target=make_server("127.0.0.1", PORT, self, threaded=True).serve_forever, daemon=True).start()
+
+    def __call__(self, environ: Json, respond: Callable[..., Any]) -> Iterable[bytes]:
+        body = environ["wsgi.input"].read(int(environ.get("CONTENT_LENGTH") or 0))
+        environ["wsgi.input"] = io.BytesIO(body)
+        answer = self._own_answer(environ, body.decode(errors="replace"))
+        if answer is None:
+            moto_answer: Iterable[bytes] = self._moto(environ, respond)
+            return moto_answer
+        respond("200 OK", [])
+        return [answer.encode()]
+
+    def _own_answer(self, environ: Json, body: str) -> str | None:
+        if environ["PATH_INFO"].startswith("/v20180820/tags/"):
+            return "<ListTagsForResourceResult><Tags/></ListTagsForResourceResult>"
+        target = environ.get("HTTP_X_AMZ_TARGET", "")
+        if target.endswith(".DescribeClusters"):
+            return self._with_running_tasks(self._ask_moto(environ))
+        if target.startswith("AmazonEC2ContainerService"):
+            answer = self.services.answer(target.split(".")[-1], json.loads(body))
+            return None if answer is None else json.dumps(answer)
+        action = parse_qs(body).get("Action", [""])[0]
+        if action == "StartInstanceRefresh":
+            return f"<{action}Response><{action}Result/></{action}Response>"
+        return None
+
+    def _ask_moto(self, environ: Json) -> str:
+        return b"".join(self._moto(environ, lambda *_: None)).decode()
+
+    def _with_running_tasks(self, answer: str) -> str:
+        return re.sub(r'"runningTasksCount": \d+', f'"runningTasksCount": {self.services.running_servers}', answer)
