@@ -4,11 +4,18 @@ import consul.launcher.http.Http;
 import consul.launcher.http.UnixSocketFactory;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.ConsulApiSettings.Address;
+import consul.launcher.settings.SecuritySettings;
+import consul.launcher.settings.Variables;
+import consul.launcher.tls.CertificateNames;
 import consul.launcher.tls.ClientCertificate;
+import consul.launcher.tls.Pem;
 import consul.launcher.tls.Tls;
 import consul.launcher.tls.TlsException;
+import consul.launcher.variable.Variable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import okhttp3.Dns;
@@ -35,7 +42,7 @@ final class AgentEndpoint {
         this.certificate = certificate;
         this.http = http;
         this.baseUrl = baseUrl;
-        this.tokens = ApiTokens.of(settings);
+        this.tokens = new ApiTokens(settings);
     }
 
     static AgentEndpoint of(Address address, ConsulApiSettings settings) throws TlsException {
@@ -44,6 +51,21 @@ final class AgentEndpoint {
             case Address.Tcp tcp when tcp.https() -> https(tcp, settings);
             case Address.Tcp tcp -> cleartext(tcp, settings);
         };
+    }
+
+    /// For [Route#PROVEN_SERVER]. It trusts `CONSUL_TLS_CA` alone, and expects the name in the own certificate.
+    static AgentEndpoint ofServer(Address.Tcp address, ConsulApiSettings settings) throws TlsException {
+        List<X509Certificate> authorities = certificates(settings.security(), Variables.CONSUL_TLS_CA);
+        X509Certificate own =
+                certificates(settings.security(), Variables.CONSUL_TLS_CERT).getFirst();
+        ClientCertificate certificate = ClientCertificate.read(settings.tls());
+        Http http = Tls.client(authorities, certificate, address.host());
+        return new AgentEndpoint(http, urlWithHost(address, CertificateNames.ofServers(own)), settings, certificate);
+    }
+
+    private static List<X509Certificate> certificates(SecuritySettings security, Variable<String> variable)
+            throws TlsException {
+        return Pem.certificates(security.read(variable).value().orElse(""), variable.name());
     }
 
     private static AgentEndpoint unix(Path socket, ConsulApiSettings settings) {

@@ -20,7 +20,9 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import okhttp3.Headers;
@@ -33,6 +35,9 @@ final class AgentTransport {
     private static final int MAX_DOCUMENT_BYTES = 4 * 1024 * 1024;
     private static final int MAX_ERROR_CHARACTERS = 200;
 
+    /// A JVM's first handshake can take longer than callers wait for a plain answer.
+    private static final Duration SHORTEST_TLS_TIMEOUT = Duration.ofSeconds(1);
+
     /// Makes a value of a response, or of its body in some form.
     interface Parser<S, T> {
         T parse(S source) throws IOException, JsonException;
@@ -40,14 +45,17 @@ final class AgentTransport {
 
     /// One exchange with the agent.
     private interface Attempt<T> {
-        ApiAnswer<T> send(Http http, Request request) throws IOException;
+        ApiAnswer<T> send(Http http, Request request, Duration limit) throws IOException;
     }
 
     private final ApiLocation location;
     private final ConsulApiSettings settings;
     private final Duration timeout;
     private final EndpointCache endpoints;
-    private final boolean isOtherHost;
+    private final Route route;
+
+    /// The way to a server that refuses or denies the first.
+    private final Optional<AgentTransport> fallback;
 
     /// For callers that have checked the token's file themselves.
     AgentTransport(Address address, ConsulApiSettings settings, Duration timeout) {
@@ -57,7 +65,7 @@ final class AgentTransport {
     /// @param timeout for the connection, and again for the response, unless a request has its own
     /// @param problems gets what is wrong with the token's file, once per change
     AgentTransport(ApiLocation location, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
-        this(location, settings, timeout, problems, /* isOtherHost= */ false);
+        this(location, settings, timeout, problems, Route.OWN_AGENT, Optional.empty());
     }
 
     private AgentTransport(
@@ -65,12 +73,14 @@ final class AgentTransport {
             ConsulApiSettings settings,
             Duration timeout,
             Consumer<Problem> problems,
-            boolean isOtherHost) {
-        this.isOtherHost = isOtherHost;
+            Route route,
+            Optional<AgentTransport> fallback) {
+        this.route = route;
+        this.fallback = fallback;
         this.location = location;
         this.settings = settings;
         this.timeout = timeout;
-        this.endpoints = new EndpointCache(location, settings, problems);
+        this.endpoints = new EndpointCache(location, settings, route, problems);
     }
 
     SecuritySettings security() {
@@ -81,13 +91,24 @@ final class AgentTransport {
         return location.current();
     }
 
-    /// A transport to the agent on another host, with the same port, token and certificates.
+    /// A transport to the agent on another host, with the same port, token and certificates. A server with secrets of
+    /// its own turns to the servers' HTTPS if that fails, and a strict one at once.
     AgentTransport at(String host, Duration limit) {
-        Address other = switch (address()) {
+        Address.Tcp other = switch (address()) {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
-        return new AgentTransport(ApiLocation.fixed(other), settings, limit, _ -> {}, /* isOtherHost= */ true);
+        if (!security().hasServerSecrets()) {
+            return to(other, limit, Route.OTHER_HOST, Optional.empty());
+        }
+        Address https = other.https() ? other : new Address.Tcp(true, host, ConsulApiSettings.HTTPS_PORT);
+        Duration tlsLimit = Collections.max(List.of(limit, SHORTEST_TLS_TIMEOUT));
+        AgentTransport proven = to(https, tlsLimit, Route.PROVEN_SERVER, Optional.empty());
+        return security().isStrict() ? proven : to(other, limit, Route.OTHER_HOST, Optional.of(proven));
+    }
+
+    private AgentTransport to(Address other, Duration limit, Route way, Optional<AgentTransport> ifRefused) {
+        return new AgentTransport(ApiLocation.fixed(other), settings, limit, _ -> {}, way, ifRefused);
     }
 
     void checkCertificates() throws TlsException {
@@ -134,16 +155,16 @@ final class AgentTransport {
 
     /// Copies the response into a file. The timeout says how long the transfer may stall.
     ApiAnswer<Path> download(ApiRequest request, Path file, LongConsumer progress) {
-        return withEachToken(request, (http, call) -> {
-            HttpResponse response = http.download(call, file, timeoutOf(request), progress);
+        return withEachToken(request, (http, call, limit) -> {
+            HttpResponse response = http.download(call, file, limit, progress);
             return transferred(request, response, file);
         });
     }
 
     /// Sends a file as the request's body. The timeout says how long the transfer may stall.
     ApiAnswer<Path> upload(ApiRequest request, Path file, LongConsumer progress) {
-        return withEachToken(request, (http, call) -> {
-            HttpResponse response = http.upload(call, file, timeoutOf(request), progress);
+        return withEachToken(request, (http, call, limit) -> {
+            HttpResponse response = http.upload(call, file, limit, progress);
             return transferred(request, response, file);
         });
     }
@@ -151,23 +172,31 @@ final class AgentTransport {
     private <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
         return withEachToken(
                 request,
-                (http, call) -> http.stream(call, timeoutOf(request), response -> answer(request, response, parser)));
+                (http, call, limit) -> http.stream(call, limit, response -> answer(request, response, parser)));
     }
 
-    /// Goes on to the next token only after a denial, which has changed nothing.
+    /// Goes on to the next token or route only after a denial or a refused connection, which have changed nothing.
     private <T> ApiAnswer<T> withEachToken(ApiRequest request, Attempt<T> attempt) {
         try {
             AgentEndpoint endpoint = endpoints.current();
-            for (String token : endpoint.tokens().forRequest(request, isOtherHost)) {
-                ApiAnswer<T> answer = attempt.send(endpoint.http(), endpoint.toHttp(request, token));
+            for (String token : endpoint.tokens().forRequest(request, route)) {
+                ApiAnswer<T> answer =
+                        attempt.send(endpoint.http(), endpoint.toHttp(request, token), timeoutOf(request));
                 if (!(answer instanceof Denied)) {
                     return answer;
                 }
             }
-            return new Denied<>(request.rule());
+            return byFallback(request, attempt).orElse(new Denied<>(request.rule()));
         } catch (IOException e) {
-            return unreachable(e);
+            boolean isRefused = e instanceof HttpException failure && failure.kind() == HttpException.Kind.REFUSED;
+            return isRefused ? byFallback(request, attempt).orElseGet(() -> unreachable(e)) : unreachable(e);
         }
+    }
+
+    /// Empty if there is no fallback, or the request didn't get through to the server that way.
+    private <T> Optional<ApiAnswer<T>> byFallback(ApiRequest request, Attempt<T> attempt) {
+        return fallback.map(other -> other.withEachToken(request, attempt))
+                .filter(answer -> !(answer instanceof Unreachable<T> failure) || failure.sent());
     }
 
     private Duration timeoutOf(ApiRequest request) {
@@ -208,7 +237,7 @@ final class AgentTransport {
         String cause = String.valueOf(error.getMessage());
         if (error instanceof HttpException failure && !failure.isSent()) {
             cause = endpoints.takeCertificateFault().orElse(cause);
-            if (!isOtherHost && security().usesAutoEncrypt()) {
+            if (route == Route.OWN_AGENT && security().usesAutoEncrypt()) {
                 cause += " (a client with CONSUL_TLS_CA opens its API only when a server has signed its certificate)";
             }
         }

@@ -173,12 +173,19 @@ public final class ConsulClient {
     ///
     /// @param node the agent's node name; empty if it isn't known
     public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, String node) {
-        List<AclRule> asked = List.copyOf(rules);
+        List<AclRule> asked = rules.stream().filter(this::needsPolicy).toList();
         ApiRequest request = post("/v1/internal/acl/authorize")
                 .needing("a valid secret ID")
                 .withBody(AclRule.requestBody(asked, node))
                 .accepting(401); // ACLs are off
         return transport.text(request, text -> AclRule.denied(asked, text));
+    }
+
+    /// The recovery token allows what concerns the agent alone, but that endpoint isn't asked with it.
+    private boolean needsPolicy(AclRule rule) {
+        boolean hasRecoveryToken =
+                security().managesAcls() && security().recoveryToken().isPresent();
+        return !hasRecoveryToken || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
     }
 
     /// The gossip pool of the datacenter. Consul leaves out what a token may not see instead of refusing; since an

@@ -21,6 +21,7 @@ final class EndpointCache {
 
     private final ApiLocation location;
     private final ConsulApiSettings settings;
+    private final Route route;
     private final Consumer<Problem> problems;
 
     private @Nullable AgentEndpoint endpoint;
@@ -30,7 +31,8 @@ final class EndpointCache {
     private String lastFingerprint = "";
 
     /// @param problems gets what is wrong with the token's file, once per change
-    EndpointCache(ApiLocation location, ConsulApiSettings settings, Consumer<Problem> problems) {
+    EndpointCache(ApiLocation location, ConsulApiSettings settings, Route route, Consumer<Problem> problems) {
+        this.route = route;
         this.location = location;
         this.settings = settings;
         this.problems = problems;
@@ -57,7 +59,9 @@ final class EndpointCache {
             tokenProblems.forEach(problems);
         }
         try {
-            endpoint = AgentEndpoint.of(now, withToken);
+            endpoint = route == Route.PROVEN_SERVER && now instanceof Address.Tcp server
+                    ? AgentEndpoint.ofServer(server, withToken)
+                    : AgentEndpoint.of(now, withToken);
         } catch (TlsException e) {
             // In the middle of a rotation the old certificates still work.
             if (endpoint == null) {

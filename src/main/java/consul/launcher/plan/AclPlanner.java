@@ -2,12 +2,14 @@ package consul.launcher.plan;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import consul.launcher.command.ConsulVersion;
+import consul.launcher.config.ConsulOption;
 import consul.launcher.settings.ContainerSettings;
 import consul.launcher.settings.SecuritySettings;
 import consul.launcher.settings.SecuritySettings.AclDefault;
 import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
 import consul.launcher.variable.Reading;
+import consul.launcher.variable.Variable;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -35,14 +37,21 @@ record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
 
     private void setRecoveryToken() {
         String key = hasOldNames() ? "acl.tokens.agent_master" : "acl.tokens.agent_recovery";
-        Optional<String> token = settings.security().recoveryToken();
+        SecuritySettings security = settings.security();
+        Optional<String> token = isStrictServer() ? security.strictRecoveryToken() : security.recoveryToken();
+        Variable<?> source =
+                isStrictServer() ? Variables.CONSUL_ACL_MANAGEMENT_TOKEN : Variables.CONSUL_ACL_AGENT_TOKEN;
         if (token.isPresent() && !draft.agent().sets(key)) {
-            draft.setSecret(key, token.get(), Variables.CONSUL_ACL_AGENT_TOKEN);
+            draft.setSecret(key, token.get(), source);
         }
     }
 
     private void planServer() {
         SecuritySettings security = settings.security();
+        if (isStrictServer()
+                && draft.agent().explicit().find(ConsulOption.CLIENT).isEmpty()) {
+            draft.set("addresses.http", TextNode.valueOf("127.0.0.1"));
+        }
         if (!security.serversUseDefaultToken()) {
             // It creates that token all the same.
             draft.diagnostics()
@@ -65,6 +74,10 @@ record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
                     .warn("with CONSUL_LAUNCHER_MODE=exec nobody creates the agent's and the default token:"
                             + " unset it on the servers");
         }
+    }
+
+    private boolean isStrictServer() {
+        return draft.agent().isServer() && settings.security().isStrict();
     }
 
     private boolean hasOldNames() {

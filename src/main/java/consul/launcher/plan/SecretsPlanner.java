@@ -7,10 +7,13 @@ import consul.launcher.container.GeneratedConfig;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.settings.SecretSettings;
 import consul.launcher.settings.SecuritySettings;
+import consul.launcher.settings.SecuritySettings.ServerAccess;
 import consul.launcher.settings.Variables;
 import consul.launcher.variable.Environment;
+import consul.launcher.variable.Reading;
 import consul.launcher.variable.Secret;
 import consul.launcher.variable.Variable;
+import java.util.Optional;
 
 /// Turns the variables for secrets, ACLs and TLS into Consul's configuration. The user's configuration beats each key.
 /// A secret with a problem is left out.
@@ -23,6 +26,9 @@ public record SecretsPlanner(LauncherContext context, AgentDefinition agent, Dia
         diagnostics.problems().addAll(read.problems());
         config.secrets().addAll(read.secrets());
         checkUseOfDefaultToken(environment);
+        if (agent.isServer()) {
+            checkServerAccess(environment);
+        }
 
         boolean usesAcls = context.settings().security().managesAcls();
         boolean usesTls = TlsPlanner.isAskedFor(environment);
@@ -71,6 +77,18 @@ public record SecretsPlanner(LauncherContext context, AgentDefinition agent, Dia
         if (environment.has(prefixes) && !writesPolicies) {
             diagnostics.warn(
                     prefixes + " has no effect here: set it on the servers, beside CONSUL_ACL_MANAGEMENT_TOKEN");
+        }
+    }
+
+    /// A wrong value ends the start, since the server would be more open than was asked for.
+    private void checkServerAccess(Environment environment) {
+        Variable<ServerAccess> variable = Variables.CONSUL_SERVER_ACCESS;
+        Reading<ServerAccess> access = environment.read(variable);
+        diagnostics.problems().addAll(access.problems());
+        boolean wantsStrict = access.value().equals(Optional.of(ServerAccess.STRICT));
+        if (wantsStrict && !context.settings().security().hasServerSecrets()) {
+            String remedy = "set CONSUL_ACL_MANAGEMENT_TOKEN and the CONSUL_TLS_… variables";
+            diagnostics.problems().add(variable.problem("is strict, which needs ACLs and TLS from variables", remedy));
         }
     }
 

@@ -12,6 +12,7 @@ import consul.launcher.command.Diagnostics;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.container.GeneratedConfig;
 import consul.launcher.context.LauncherContext;
+import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.SecuritySettings.TlsVerify;
 import consul.launcher.tls.CertificateCheck;
 import consul.launcher.variable.Environment;
@@ -26,8 +27,6 @@ import java.util.stream.Stream;
 
 /// Turns TLS on, for the `CONSUL_TLS_…` variables. Servers share one certificate, and sign those of the clients.
 final class TlsPlanner {
-
-    private static final int HTTPS_PORT = 8501;
 
     private final ConfigDraft draft;
     private final CertificateCheck check;
@@ -81,7 +80,7 @@ final class TlsPlanner {
         verifyOutgoing(verify != TlsVerify.NONE);
         draft.set(hasFlatKeys ? "verify_incoming_rpc" : "tls.internal_rpc.verify_incoming", verify == TlsVerify.ALL);
         draft.set("auto_encrypt.allow_tls", true);
-        draft.set("ports.https", IntNode.valueOf(HTTPS_PORT));
+        draft.set("ports.https", IntNode.valueOf(ConsulApiSettings.HTTPS_PORT));
     }
 
     private void planClient() {

@@ -35,6 +35,9 @@ public record ConsulApiSettings(
     /// Consul's port for plain HTTP.
     public static final int PORT = 8500;
 
+    /// The port at which servers with `CONSUL_TLS_CERT` answer HTTPS.
+    public static final int HTTPS_PORT = 8501;
+
     /// An address of the API.
     public sealed interface Address {
 

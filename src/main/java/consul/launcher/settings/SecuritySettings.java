@@ -26,6 +26,12 @@ public record SecuritySettings(Environment environment) {
         ALL
     }
 
+    /// Whether clients share the token by which launchers ask a server.
+    public enum ServerAccess {
+        SHARED,
+        STRICT
+    }
+
     /// The tokens that the cluster gets from variables, strongest first.
     public static final List<Variable<String>> TOKENS = List.of(
             Variables.CONSUL_ACL_MANAGEMENT_TOKEN,
@@ -52,6 +58,17 @@ public record SecuritySettings(Environment environment) {
 
     public boolean hasManagementToken() {
         return environment.hasEitherForm(Variables.CONSUL_ACL_MANAGEMENT_TOKEN);
+    }
+
+    /// Whether these are the variables of a server that can ask the others by HTTPS, with secrets that no client has.
+    public boolean hasServerSecrets() {
+        return hasManagementToken()
+                && environment.hasEitherForm(Variables.CONSUL_TLS_CERT)
+                && environment.hasEitherForm(Variables.CONSUL_TLS_CA);
+    }
+
+    public boolean isStrict() {
+        return hasServerSecrets() && environment.valueOrDefault(Variables.CONSUL_SERVER_ACCESS) == ServerAccess.STRICT;
     }
 
     /// The KV prefixes that the default token may read.
@@ -98,6 +115,11 @@ public record SecuritySettings(Environment environment) {
     /// a hash of the agent's token, so all agents have the same one. It allows less than that token does.
     public Optional<String> recoveryToken() {
         return read(Variables.CONSUL_ACL_AGENT_TOKEN).value().map(SecuritySettings::hashed);
+    }
+
+    /// What a strict server has in the place of the [#recoveryToken]: a hash of the management token.
+    public Optional<String> strictRecoveryToken() {
+        return read(Variables.CONSUL_ACL_MANAGEMENT_TOKEN).value().map(SecuritySettings::hashed);
     }
 
     private static String hashed(String token) {

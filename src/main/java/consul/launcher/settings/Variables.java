@@ -290,6 +290,12 @@ public final class Variables {
             .meaning("servers only: which connections must use TLS, for [a running cluster](acl.md#a-running-cluster)")
             .addTo(ALL);
 
+    public static final Variable<SecuritySettings.ServerAccess> CONSUL_SERVER_ACCESS = declare(
+                    "CONSUL_SERVER_ACCESS", ValueTypes.oneOf(SecuritySettings.ServerAccess.class), Part.SECRETS)
+            .byDefault("shared")
+            .meaning("servers only: `strict` [closes their API](acl.md#between-clients-and-servers) to clients")
+            .addTo(ALL);
+
     // ---- The metadata services
 
     public static final Variable<MetadataSettings.Mode> CONSUL_METADATA = declare(

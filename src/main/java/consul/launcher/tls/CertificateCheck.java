@@ -8,13 +8,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -32,9 +28,6 @@ public record CertificateCheck(
     // The extended key usages of RFC 5280.
     private static final String ANY_USAGE = "2.5.29.37.0";
     private static final List<String> SERVER_AND_CLIENT = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
-
-    /// The type of a subject alternative name.
-    private static final Integer DNS_NAME = 2;
 
     /// Checks a bundle of authorities, and returns those that haven't expired. A rotation leaves old ones in it.
     public List<X509Certificate> authorities(Secret bundle) {
@@ -98,13 +91,7 @@ public record CertificateCheck(
     }
 
     private void checkName(X509Certificate certificate, String expected, String source) throws CertificateException {
-        List<String> names = new ArrayList<>();
-        Collection<List<?>> entries = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
-        for (List<?> entry : entries) {
-            if (DNS_NAME.equals(entry.getFirst())) {
-                names.add(String.valueOf(entry.get(1)).toLowerCase(Locale.ROOT));
-            }
-        }
+        List<String> names = CertificateNames.of(certificate);
         String wildcard = "*" + expected.substring(expected.indexOf('.'));
         if (!names.contains(expected) && !names.contains(wildcard)) {
             problem(

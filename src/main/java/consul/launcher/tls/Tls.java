@@ -20,38 +20,51 @@ import okhttp3.OkHttpClient;
 /// TLS by the PEM files that Consul's own tools take.
 public final class Tls {
 
+    private static final String NO_SETUP = "TLS to the agent can't be set up";
+
     private Tls() {}
 
     /// @param host where to connect, whatever host a URL names
     public static Http client(TlsFiles settings, ClientCertificate own, String host) throws TlsException {
-        OkHttpClient.Builder builder = Http.settings().dns(_ -> Dns.SYSTEM.lookup(host));
+        if (settings.verifies()) {
+            return client(authorities(settings), own, host);
+        }
+        // CONSUL_HTTP_SSL_VERIFY=false also skips the check of the name, as in Consul's own tools.
+        return new Http(builder(new TrustEverybody(), own, host).hostnameVerifier((_, _) -> true));
+    }
+
+    /// As above, and trusts these authorities; without any, the JVM's own.
+    public static Http client(List<? extends Certificate> authorities, ClientCertificate own, String host)
+            throws TlsException {
+        return new Http(builder(trust(authorities), own, host));
+    }
+
+    private static OkHttpClient.Builder builder(X509TrustManager trust, ClientCertificate own, String host)
+            throws TlsException {
         try {
-            X509TrustManager trust = settings.verifies() ? trust(settings) : new TrustEverybody();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {own}, new TrustManager[] {trust}, null);
-            builder.sslSocketFactory(context.getSocketFactory(), trust);
-            if (!settings.verifies()) {
-                // CONSUL_HTTP_SSL_VERIFY=false also skips the check of the name, as in Consul's own tools.
-                builder.hostnameVerifier((_, _) -> true);
-            }
-            return new Http(builder);
-        } catch (TlsException e) {
-            throw e;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new TlsException("TLS to the agent can't be set up", e);
+            return Http.settings()
+                    .dns(_ -> Dns.SYSTEM.lookup(host))
+                    .sslSocketFactory(context.getSocketFactory(), trust);
+        } catch (GeneralSecurityException e) {
+            throw new TlsException(NO_SETUP, e);
         }
     }
 
-    /// Trusts the authorities that are named; without any, the JVM's own.
-    private static X509TrustManager trust(TlsFiles settings) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (Certificate authority : authorities(settings)) {
-            store.setCertificateEntry("authority-" + store.size(), authority);
+    private static X509TrustManager trust(List<? extends Certificate> authorities) throws TlsException {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate authority : authorities) {
+                store.setCertificateEntry("authority-" + store.size(), authority);
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(store.size() == 0 ? null : store);
+            return (X509TrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new TlsException(NO_SETUP, e);
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store.size() == 0 ? null : store);
-        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 
     private static List<Certificate> authorities(TlsFiles settings) throws TlsException {

@@ -68,6 +68,24 @@ final class SecureSettingsTest {
     }
 
     @Test
+    void keepsThePlainApiOfAStrictServerOnLoopbackUnlessAnAddressIsNamed() throws IOException {
+        variables.put("CONSUL_SERVER_ACCESS", "strict");
+        assertEquals("127.0.0.1", written("2.0.0").at("/addresses/http").asText());
+
+        variables.put("CONSUL_CLIENT", "-client=10.0.0.1");
+        assertFalse(written("2.0.0").has("addresses"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"strict, CONSUL_ACL_", "strict, CONSUL_TLS_", "strikt, NONE"})
+    void refusesAServerThatWouldNotBeStrict(String access, String unset) {
+        variables.put("CONSUL_SERVER_ACCESS", access);
+        variables.keySet().removeIf(name -> name.startsWith(unset));
+
+        plan().isRefused().says("CONSUL_SERVER_ACCESS");
+    }
+
+    @Test
     void givesAServerTheDefaultTokenOnRequest() throws IOException {
         variables.put("CONSUL_ACL_DEFAULT_ON_SERVERS", "true");
 

@@ -19,26 +19,27 @@ final class ApiTokensTest {
     private final String agent = Objects.requireNonNull(variables.get("CONSUL_ACL_AGENT_TOKEN"));
 
     @Test
-    void sendsTheManagementTokenOnlyToTheOwnAgent() {
-        assertEquals(List.of(management, agent), tokens("/v1/snapshot", false));
-        assertEquals(List.of(agent), tokens("/v1/snapshot", true));
+    void readsWithTheManagementTokenOnlyAtTheOwnAgent() {
+        assertEquals(List.of(management, agent), tokens("/v1/snapshot", Route.OWN_AGENT));
+        assertEquals(List.of(agent), tokens("/v1/snapshot", Route.OTHER_HOST));
+        assertEquals(List.of(agent), tokens("/v1/snapshot", Route.PROVEN_SERVER));
     }
 
     @Test
     void triesTheRecoveryTokenFirstWhereNoLeaderIsNeeded() {
         String recovery =
                 new SecuritySettings(new Environment(variables)).recoveryToken().orElseThrow();
-        assertEquals(List.of(recovery, agent), tokens("/v1/agent/self", true));
+        assertEquals(List.of(recovery, agent), tokens("/v1/agent/self", Route.OTHER_HOST));
     }
 
     @Test
     void leavesTheAgentsTokenAloneWhereNoVariableTurnsAclsOn() {
         variables.remove(ClusterSecrets.MANAGEMENT);
-        assertEquals(List.of(ApiTokens.NONE), tokens("/v1/agent/self", false));
+        assertEquals(List.of(ApiTokens.NONE), tokens("/v1/agent/self", Route.OWN_AGENT));
     }
 
-    private List<String> tokens(String path, boolean isOtherHost) {
+    private List<String> tokens(String path, Route route) {
         ApiRequest request = ApiRequest.get(path).needing(AclRule.AGENT_READ);
-        return ApiTokens.of(ConsulApiSettings.from(new Environment(variables))).forRequest(request, isOtherHost);
+        return new ApiTokens(ConsulApiSettings.from(new Environment(variables))).forRequest(request, route);
     }
 }

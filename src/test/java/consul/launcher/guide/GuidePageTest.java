@@ -55,6 +55,15 @@ final class GuidePageTest {
         assertTrue(changes.contains("Don't go back to 0.1.0 with ACLs or TLS from variables"));
     }
 
+    @Test
+    void buildsOnTheConsulOfTheBaseImageInTheReadme() throws IOException {
+        Matcher base =
+                Pattern.compile("(?m)^ARG CONSUL_IMAGE=(.*)").matcher(Files.readString(Path.of("Dockerfile.base")));
+
+        assertTrue(base.find());
+        assertTrue(Files.readString(Path.of("README.md")).contains("--consul-image " + base.group(1) + " "));
+    }
+
     private static List<Path> pages() {
         return Stream.of(list(Path.of(".")), list(Path.of("terraform")), tree(Path.of("docs")))
                 .flatMap(List::stream)

@@ -126,6 +126,7 @@ public final class Main {
 
     private void makeSecrets() {
         secrets.putAll(ClusterSecrets.all(cluster));
+        secrets.put("CONSUL_SERVER_ACCESS", "strict");
         cluster.useToken(managementToken());
         event("made three tokens, a certificate and a gossip key, which the agents get as variables");
     }

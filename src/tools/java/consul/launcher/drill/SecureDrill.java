@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /// Three servers and clients with ACLs and TLS from variables. The deployments are those of docs/acl.md.
 final class SecureDrill {
@@ -22,6 +24,7 @@ final class SecureDrill {
     private static final DocPage PAGE = new DocPage(Path.of("docs/acl.md"));
     private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
     private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
+    private static final String ACCESS = "CONSUL_SERVER_ACCESS";
     private static final String AUTHORITY = "CONSUL_TLS_CA";
 
     private final Stage stage;
@@ -39,7 +42,13 @@ final class SecureDrill {
         }
         switch (scenario) {
             case SECURE -> newCluster();
-            case SECURE_REFRESH, SECURE_MAJORITY, SECURE_RESTORED -> playWithoutEcs(scenario);
+            case SECURE_REFRESH,
+                    SECURE_MAJORITY,
+                    SECURE_STRICT,
+                    SECURE_TO_STRICT,
+                    SECURE_FROM_STRICT,
+                    SECURE_NEW_TOKEN,
+                    SECURE_RESTORED -> playWithoutEcs(scenario);
             default -> playUnderEcs(scenario);
         }
     }
@@ -52,15 +61,39 @@ final class SecureDrill {
     }
 
     private void playWithoutEcs(Scenario scenario) {
+        if (Set.of(Scenario.SECURE_REFRESH, Scenario.SECURE_STRICT, Scenario.SECURE_FROM_STRICT)
+                .contains(scenario)) {
+            stage.set(ACCESS, "strict");
+        }
         stage.form(3);
         stage.launchClient();
         checks().applicationRegistersAndResolves();
         switch (scenario) {
             case SECURE_REFRESH -> new Replacement(stage).replace(stage.servers(), 1, Replacement.Order.TERMINATE);
-            case SECURE_MAJORITY -> Scenario.majority(stage);
+            case SECURE_MAJORITY, SECURE_STRICT -> Scenario.majority(stage);
+            case SECURE_TO_STRICT -> loseMajorityAfterChange("strict");
+            case SECURE_FROM_STRICT -> loseMajorityAfterChange("shared");
+            case SECURE_NEW_TOKEN -> loseMajorityDuringRotation();
             default -> restore();
         }
         checkApplications();
+    }
+
+    /// Only the replacements get the new mode.
+    private void loseMajorityAfterChange(String access) {
+        stage.set(ACCESS, access);
+        Scenario.majority(stage);
+    }
+
+    /// The survivor can't ask replacements with another token, and a person does the step that it names.
+    private void loseMajorityDuringRotation() {
+        stage.set(AGENT, UUID.randomUUID().toString());
+        LocalAgent survivor = stage.servers().getFirst();
+        Scenario.loseOthers(stage, survivor);
+        stage.awaitLog(survivor, "restart this server with the new one");
+        survivor.stop();
+        stage.awaitVoters(stage.restart(survivor), 3);
+        requireNoLoss();
     }
 
     private void playUnderEcs(Scenario scenario) {

@@ -7,23 +7,41 @@ import consul.launcher.variable.Variable;
 /// A token that the leader creates, with its policy. The agent's token comes last: a client with TLS waits for that
 /// one, and would remember for half a minute that the default token is unknown.
 enum ManagedToken {
-    DEFAULT("consul-default", """
+    DEFAULT("consul-default"),
+    AGENT("consul-agent");
+
+    private static final String OF_APPLICATIONS = """
             node_prefix "" { policy = "read" }
             service_prefix "" { policy = "write" }
-            """),
-    AGENT("consul-agent", """
+            service "consul" { policy = "read" }
+            service "consul-snapshot" { policy = "read" }
+            """;
+
+    /// Servers that have only plain HTTP between them change raft with this token.
+    private static final String OF_AGENTS_WITHOUT_TLS = """
             node_prefix "" { policy = "write" }
             agent_prefix "" { policy = "write" }
             service_prefix "" { policy = "read" }
             operator = "write"
-            """);
+            """;
+
+    private static final String OF_AGENTS = """
+            node_prefix "" { policy = "write" }
+            agent_prefix "" { policy = "write" }
+            service_prefix "" { policy = "read" }
+            operator = "read"
+            """;
+
+    private static final String OF_AGENTS_IF_STRICT = """
+            node_prefix "" { policy = "write" }
+            service_prefix "" { policy = "read" }
+            operator = "read"
+            """;
 
     private final String policyName;
-    private final String rules;
 
-    ManagedToken(String policyName, String rules) {
+    ManagedToken(String policyName) {
         this.policyName = policyName;
-        this.rules = rules;
     }
 
     Variable<String> variable() {
@@ -38,12 +56,24 @@ enum ManagedToken {
     }
 
     String rules(SecuritySettings security) {
-        StringBuilder text = new StringBuilder(rules);
-        if (this == DEFAULT) {
-            for (String prefix : security.readablePrefixes()) {
-                text.append("key_prefix \"").append(prefix).append("\" { policy = \"read\" }\n");
-            }
+        return switch (this) {
+            case DEFAULT -> ofApplications(security);
+            case AGENT -> ofAgents(security);
+        };
+    }
+
+    private static String ofApplications(SecuritySettings security) {
+        StringBuilder text = new StringBuilder(OF_APPLICATIONS);
+        for (String prefix : security.readablePrefixes()) {
+            text.append("key_prefix \"").append(prefix).append("\" { policy = \"read\" }\n");
         }
         return text.toString();
+    }
+
+    private static String ofAgents(SecuritySettings security) {
+        if (security.isStrict()) {
+            return OF_AGENTS_IF_STRICT;
+        }
+        return security.hasServerSecrets() ? OF_AGENTS : OF_AGENTS_WITHOUT_TLS;
     }
 }

@@ -28,6 +28,9 @@ public final class TokenTask implements Task {
     /// A token can vanish again before the launcher has seen it, and then there is no new need.
     private static final Duration RECHECK_PAUSE = Duration.ofMinutes(1);
 
+    /// A restore brings the policies of its snapshot back, without an election.
+    private static final Duration COMPARISON_INTERVAL = Duration.ofMinutes(5);
+
     private final ConsulClient agent;
     private final AclClient acl;
     private final Log log;
@@ -49,7 +52,7 @@ public final class TokenTask implements Task {
             step.warn("tokens", "the ACL tokens can't be created, which is tried again: " + e.getMessage());
             return new Next.Retry();
         }
-        return step.need().cause() == Need.Cause.LEADING ? new Next.Done() : new Next.After(RECHECK_PAUSE);
+        return new Next.After(step.need().cause() == Need.Cause.LEADING ? COMPARISON_INTERVAL : RECHECK_PAUSE);
     }
 
     private void provideAll(int attempts) throws IOException {

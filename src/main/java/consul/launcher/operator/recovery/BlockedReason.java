@@ -9,7 +9,7 @@ enum BlockedReason implements Obstacle {
     ACL_DENIED(
             "the token may not read what is needed",
             "give the launcher's token the rule {} (CONSUL_HTTP_TOKEN), or run consul-launcher recovery plan with one"
-                    + " that has it"),
+                    + " that has it; during a token's rotation, restart this server with the new one"),
     NO_LOCAL_ANSWER(
             "the own agent did not tell what its raft holds",
             "look at Consul's own log on this instance; once the agent answers, this is tried again"),

@@ -46,6 +46,7 @@ final class SecureServerConsulIT {
                 .asText();
         String example = Files.readString(Path.of("docs/examples/agent-policy.hcl"))
                 .replaceAll(" *#.*", "")
+                .replace("operator = \"write\"", "operator = \"read\"")
                 .strip();
         replaceRules(server, "consul-agent", AclClient.DESCRIPTION);
         replaceRules(server, "consul-default", "ours");
