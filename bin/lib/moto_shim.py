@@ -18,6 +18,7 @@ Json = dict[str, Any]
 PORT = 5000
 REGION = "eu-central-1"
 ACCOUNT = "123456789012"
+POLICY = "InstanceMaintenancePolicy"
 
 
 class Services:
@@ -98,6 +99,7 @@ class Shim:
 
     def __init__(self) -> None:
         self.services = Services()
+        self._maintenance_policy = ""
         self._moto = werkzeug_app.DomainDispatcherApplication(werkzeug_app.create_backend_app)
 
     def start(self) -> None:
@@ -123,9 +125,19 @@ class Shim:
         if target.startswith("AmazonEC2ContainerService"):
             answer = self.services.answer(target.split(".")[-1], json.loads(body))
             return None if answer is None else json.dumps(answer)
-        action = parse_qs(body).get("Action", [""])[0]
+        return self._answer_for_groups(environ, {name: values[0] for name, values in parse_qs(body).items()})
+
+    def _answer_for_groups(self, environ: Json, request: dict[str, str]) -> str | None:
+        """moto has no instance refresh, and forgets the maintenance policy. There is one group at a time."""
+        action = request.get("Action")
         if action == "StartInstanceRefresh":
             return f"<{action}Response><{action}Result/></{action}Response>"
+        if action == "CreateAutoScalingGroup":
+            fields = ("MinHealthyPercentage", "MaxHealthyPercentage")
+            policy = "".join(f"<{field}>{request[f'{POLICY}.{field}']}</{field}>" for field in fields)
+            self._maintenance_policy = f"<{POLICY}>{policy}</{POLICY}>"
+        if action == "DescribeAutoScalingGroups":
+            return self._ask_moto(environ).replace("<MinSize>", self._maintenance_policy + "<MinSize>")
         return None
 
     def _ask_moto(self, environ: Json) -> str:
