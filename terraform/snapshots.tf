@@ -24,6 +24,9 @@ resource "aws_s3_bucket_public_access_block" "snapshots" {
   block_public_policy     = true
   ignore_public_acls      = true
   restrict_public_buckets = true
+
+  # A destroy gets here before it finds that the bucket isn't empty.
+  skip_destroy = true
 }
 
 resource "aws_s3_bucket_server_side_encryption_configuration" "snapshots" {
@@ -89,22 +92,4 @@ resource "aws_s3_bucket_policy" "snapshots" {
   })
 
   depends_on = [aws_s3_bucket_public_access_block.snapshots]
-}
-
-# Terraform deletes a bucket's protections first, and only then finds that it isn't empty. This ends a destroy before that.
-resource "terraform_data" "bucket_guard" {
-  count = local.creates_bucket ? 1 : 0
-
-  input = var.snapshots_force_destroy
-
-  provisioner "local-exec" {
-    when    = destroy
-    command = self.input ? "exit 0" : "echo The bucket of the snapshots is kept: see Destroying in the README of the module. && exit 1"
-  }
-
-  depends_on = [
-    aws_s3_bucket_lifecycle_configuration.snapshots,
-    aws_s3_bucket_policy.snapshots,
-    aws_s3_bucket_server_side_encryption_configuration.snapshots,
-  ]
 }

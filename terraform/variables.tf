@@ -226,7 +226,7 @@ variable "existing_bucket" {
 }
 
 variable "snapshots_force_destroy" {
-  description = "Whether Terraform may delete the module's bucket, with all snapshots."
+  description = "Whether Terraform may delete the module's bucket with snapshots in it."
   type        = bool
   default     = false
   nullable    = false

@@ -59,6 +59,10 @@ jobs:
         run: .ci/run
       - if: github.event_name == 'schedule'
         run: bin/official-test
+      - if: github.event_name == 'schedule'
+        run: |
+          git fetch --quiet --unshallow
+          bin/module-life
 
   # Each architecture's image is built on that architecture.
   image:

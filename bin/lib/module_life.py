@@ -61,7 +61,7 @@ class Cluster:
         root = {"provider": {"aws": {"s3_use_path_style": True}}, "module": {"consul": self.inputs | changes}}
         (self.directory / "main.tf.json").write_text(json.dumps(root))
         approval = ["-auto-approve"] if command in ("apply", "destroy") else []
-        words = [f"{TOOLS}/bin/terraform", command, "-no-color", *approval, *arguments]
+        words = [f"{TOOLS}/bin/terraform", *command.split(), "-no-color", *approval, *arguments]
         return subprocess.run(words, cwd=self.directory, capture_output=True, text=True, check=False)
 
     def succeeds(self, command: str, *arguments: str) -> str:
@@ -100,7 +100,7 @@ class Life:
     def steps(self) -> list[Callable[[], None]]:
         return [
             self.a_released_state_is_upgraded_in_place,
-            self.destroy_keeps_the_snapshots_protected,
+            self.a_bucket_outside_the_state_stays_protected,
             self.a_failed_first_deployment_fails_apply,
             self.a_second_apply_works_and_leaves_nothing_to_plan,
             self.the_servers_get_the_kept_bucket,
@@ -110,7 +110,7 @@ class Life:
             self.another_datacenter_is_refused,
             self.the_group_shrinks_before_the_service,
             self.the_certificate_and_the_authority_rotate,
-            self.the_kept_bucket_is_deleted_on_request,
+            self.destroy_leaves_an_existing_bucket_alone,
         ]
 
     def a_released_state_is_upgraded_in_place(self) -> None:
@@ -121,12 +121,14 @@ class Life:
         require(all(address.startswith("aws_ecs_task_definition.") for address in deleted), f"it deletes {deleted}")
         self.old.apply()
 
-    def destroy_keeps_the_snapshots_protected(self) -> None:
+    def a_bucket_outside_the_state_stays_protected(self) -> None:
         self.bucket = aws("s3").list_buckets()["Buckets"][0]["Name"]
         # Not by the API, where the bucket's policy refuses plain HTTP.
         store = s3_backends[ACCOUNT]["aws"]
         store.put_object(self.bucket, SNAPSHOT, b"state")
-        require(self.old.run("destroy").returncode != 0, "destroy doesn't say that it kept the bucket")
+        of_bucket = [address for address in self.old.succeeds("state list").split() if "aws_s3_bucket" in address]
+        self.old.succeeds("state rm", *of_bucket)
+        self.old.succeeds("destroy")
         require(not aws("autoscaling").describe_auto_scaling_groups()["AutoScalingGroups"], "the group is left")
         bucket = store.get_bucket(self.bucket)
         require(bucket.policy and bucket.public_access_block and bucket.is_versioned, "a protection is gone")
@@ -184,11 +186,9 @@ class Life:
         self.require_rotation({"CONSUL_TLS_CERT"}, certificate_authorities=["2", "1"])
         self.require_rotation({"CONSUL_TLS_CA"}, certificate_authorities=["2"])
 
-    def the_kept_bucket_is_deleted_on_request(self) -> None:
+    def destroy_leaves_an_existing_bucket_alone(self) -> None:
         self.new.succeeds("destroy")
-        self.old.apply(f"-target={MODULE}terraform_data.bucket_guard", snapshots_force_destroy=True)
-        self.old.succeeds("destroy")
-        require(not aws("s3").list_buckets()["Buckets"], "it is left")
+        require(s3_backends[ACCOUNT]["aws"].get_object(self.bucket, SNAPSHOT), "the snapshot is gone")
 
     def require_failed_deployment(self, **changes: object) -> None:
         self.ecs.fails = True

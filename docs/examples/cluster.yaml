@@ -159,7 +159,7 @@ Resources:
       FromPort: 8301
       ToPort: 8301
 
-  # The servers' launchers look at each other here when there is no leader.
+  # The servers' launchers look at each other here when there is no leader. 8501 is for HTTPS.
   Api:
     Type: AWS::EC2::SecurityGroupIngress
     Properties:
@@ -167,7 +167,7 @@ Resources:
       SourceSecurityGroupId: {"Fn::GetAtt": [SecurityGroup, GroupId]}
       IpProtocol: tcp
       FromPort: 8500
-      ToPort: 8500
+      ToPort: 8501
 
   InstanceRole:
     Type: AWS::IAM::Role

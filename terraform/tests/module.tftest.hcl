@@ -5,9 +5,6 @@ mock_provider "aws" {
 }
 
 variables {
-  # The tests end with a destroy.
-  snapshots_force_destroy = true
-
   vpc_id     = "vpc-0123456789abcdef0"
   subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
   image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:1.21"
