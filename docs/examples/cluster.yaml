@@ -336,8 +336,6 @@ Resources:
       MinSize: {Ref: Servers}
       MaxSize: {Ref: Servers}
       DesiredCapacity: {Ref: Servers}
-      # The old instance goes first, since ECS starts no server on an extra one.
-      InstanceMaintenancePolicy: {MinHealthyPercentage: 66, MaxHealthyPercentage: 100}
       LaunchTemplate:
         LaunchTemplateId: {Ref: ServerTemplate}
         Version: {"Fn::GetAtt": [ServerTemplate, LatestVersionNumber]}

@@ -197,6 +197,10 @@ final class SpellingsPropertyTest {
             variables.putAll(TLS);
             variables.remove(variable.name().replace("_FILE", ""));
         }
+        if (variable.equals(Variables.CONSUL_SERVER_ACCESS)) {
+            variables.putAll(TLS);
+            variables.put("CONSUL_ACL_MANAGEMENT_TOKEN", "7f3a09c4-e1d2-4865-9a41-0c5d2b7e6f18");
+        }
         variables.put(variable.name(), text);
         return PlannedAgent.of(home, variables);
     }
