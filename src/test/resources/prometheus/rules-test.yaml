@@ -1,5 +1,5 @@
 # For promtool test rules.
-rule_files: [../../../../docs/examples/prometheus.rules]
+rule_files: [../../../../docs/prometheus-rules.yaml]
 tests:
   # An election is no outage. A lost leader is one, until there is a new one.
   - interval: 1m

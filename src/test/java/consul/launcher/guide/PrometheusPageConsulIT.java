@@ -80,7 +80,7 @@ final class PrometheusPageConsulIT {
         if (consul.version().contains("1.8.")) {
             return List.of("consul_autopilot_failure_tolerance");
         }
-        String rules = Unchecked.read(Path.of("docs/examples/prometheus.rules"));
+        String rules = Unchecked.read(Path.of("docs/prometheus-rules.yaml"));
         return Pattern.compile("consul_\\w+")
                 .matcher(rules)
                 .results()
