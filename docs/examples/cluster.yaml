@@ -159,7 +159,7 @@ Resources:
       FromPort: 8301
       ToPort: 8301
 
-  # The servers' launchers look at each other here when there is no leader. 8501 is for HTTPS.
+  # The servers' launchers look at each other here when there is no leader.
   Api:
     Type: AWS::EC2::SecurityGroupIngress
     Properties:
@@ -167,6 +167,17 @@ Resources:
       SourceSecurityGroupId: {"Fn::GetAtt": [SecurityGroup, GroupId]}
       IpProtocol: tcp
       FromPort: 8500
+      ToPort: 8500
+
+  # With TLS they change raft here, by the management token.
+  HttpsApi:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: ServersHaveTls
+    Properties:
+      GroupId: {"Fn::GetAtt": [SecurityGroup, GroupId]}
+      SourceSecurityGroupId: {"Fn::GetAtt": [SecurityGroup, GroupId]}
+      IpProtocol: tcp
+      FromPort: 8501
       ToPort: 8501
 
   InstanceRole:
