@@ -33,6 +33,7 @@ final class ReleaseProcessIT {
         script("docker", "echo \"docker $*\" >>calls; case $1 in save) touch \"$3\";; create) echo made;; esac");
         script("mvn", "echo \"local mvn $*\" >>calls; touch target/jib-image.tar");
         script("lib/archive", "touch $4/consul-launcher-$3.tar.gz");
+        script("lib/prove-image", "");
         script("git", "");
     }
 
@@ -93,6 +94,17 @@ final class ReleaseProcessIT {
 
         assertTrue(message.contains("broken"), message);
         assertTrue(Files.readString(copy.resolve("calls")).endsWith("rm --force --volumes made\n"));
+    }
+
+    @Test
+    void givesNoNameToAnImageThatFailsItsTrial() throws IOException {
+        script("lib/prove-image", "echo fails at the step HUP; exit 1");
+
+        String message = run("image", "--quiet --tag mine").exits(1).stderr();
+
+        assertTrue(message.contains("fails at the step HUP"), message);
+        String calls = Files.readString(copy.resolve("calls"));
+        assertFalse(calls.contains("docker tag") || calls.contains("-t mine "), calls);
     }
 
     private Running.Finished run(String script, String options) {
