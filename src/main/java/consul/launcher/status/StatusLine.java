@@ -18,6 +18,7 @@ public record StatusLine(String mark, VitalsProbe probe, Log log) {
             while (true) {
                 long start = System.nanoTime();
                 write();
+                // The period of the alarms, less the time of this reading, so that each minute gets a line.
                 Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - start));
             }
         } catch (InterruptedException e) {

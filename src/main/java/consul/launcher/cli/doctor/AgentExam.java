@@ -47,7 +47,8 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             report.problem(
                     "agent",
                     answer.describe(),
-                    "start it, or restart it if it hangs, and look at its log; if it listens elsewhere, set CONSUL_HTTP_ADDR; for HTTPS,"
+                    "start it, or restart it if it hangs, and look at its log;"
+                            + " if it listens elsewhere, set CONSUL_HTTP_ADDR; for HTTPS,"
                             + " CONSUL_CACERT, and CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY if it asks for a certificate");
             report.skipped("leader", "not known without the agent");
             return;
@@ -63,7 +64,8 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
                     "leader",
                     "the agent knows none",
                     "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
-                            + " TCP and UDP 8301); too few servers means no quorum: on a server, consul-launcher recovery status names the next step");
+                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
+                            + " consul-launcher recovery status names the next step");
             return;
         }
         Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
