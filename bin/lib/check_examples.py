@@ -35,6 +35,8 @@ REQUESTS = {
 TEMPLATES = (".yaml", ".yml")
 # The parameters that turn on all that cluster.yaml leaves off by default.
 SECURE = {"Acl": "deny", "Tls": "all"}
+# Properties that CloudFormation has got since the specification was last published.
+NEWER = {"AWS::AutoScaling::AutoScalingGroup": {"InstanceMaintenancePolicy": {"Type": "Map", "PrimitiveItemType": "Integer"}}}
 # Actions of policies that are no operations of the API.
 NO_OPERATIONS = {"s3": ["ListBucket"]}
 PRIMITIVES = {
@@ -182,7 +184,7 @@ def references(value, names, file):
 
 
 def fields(specification, kind, value, model, where):
-    known = model["Properties"]
+    known = model["Properties"] | NEWER.get(kind, {})
     for name in value:
         if name not in known:
             mistakes.append(f"{where}: {kind.split('.')[-1]} has no property {name}")

@@ -3,7 +3,7 @@
 #   aws cloudformation deploy --stack-name consul --template-file cluster.yaml --capabilities CAPABILITY_IAM
 #     --parameter-overrides Vpc=… Subnets=…,…,… Image=…
 # With ACLs and TLS also: Acl=deny Tls=all TlsCaSecret=… TlsServerSecret=…
-# With a newer Consul in Image also --disable-rollback: else a failed update puts the older one onto the newer one's data.
+# For a newer Consul follow docs/upgrade.md: a failed update is rolled back, which puts the older one onto the newer one's data.
 # Replace the servers' instances, one at a time: aws autoscaling start-instance-refresh --auto-scaling-group-name …
 #     --preferences MinHealthyPercentage=66
 AWSTemplateFormatVersion: "2010-09-09"
@@ -347,6 +347,9 @@ Resources:
       MinSize: {Ref: Servers}
       MaxSize: {Ref: Servers}
       DesiredCapacity: {Ref: Servers}
+      # The old instance goes first. ECS starts no server on an extra one, so a rebalancing of zones would never end:
+      # https://docs.aws.amazon.com/autoscaling/ec2/userguide/instance-maintenance-policy-overview-and-considerations.html
+      InstanceMaintenancePolicy: {MinHealthyPercentage: 66, MaxHealthyPercentage: 100}
       LaunchTemplate:
         LaunchTemplateId: {Ref: ServerTemplate}
         Version: {"Fn::GetAtt": [ServerTemplate, LatestVersionNumber]}
@@ -367,6 +370,8 @@ Resources:
 
   ServerTask:
     Type: AWS::ECS::TaskDefinition
+    # Earlier revisions are the way back.
+    UpdateReplacePolicy: Retain
     Properties:
       Family: consul-server
       NetworkMode: host
@@ -450,6 +455,7 @@ Resources:
 
   ClientTask:
     Type: AWS::ECS::TaskDefinition
+    UpdateReplacePolicy: Retain
     Properties:
       Family: consul-client
       NetworkMode: host

@@ -21,18 +21,29 @@ final class SecureTemplateProcessIT {
     private static final String TEMPLATE = "docs/examples/cluster.yaml";
 
     @Test
-    void changesOnlyTheContainersOfAnExistingStack() {
+    void replacesNoInstanceOfAnExistingStack() {
         JsonNode existing = resources("src/test/resources/earlier-releases/f3ecaa7/cluster.yaml");
 
-        assertEquals(withoutContainerSettings(existing), withoutContainerSettings(resources(TEMPLATE)));
+        assertEquals(withoutHarmlessSettings(existing), withoutHarmlessSettings(resources(TEMPLATE)));
     }
 
-    /// A change of these is an ordinary deployment.
-    private static JsonNode withoutContainerSettings(JsonNode stack) {
+    /// A change of these is an ordinary deployment, or touches nothing that runs.
+    private static JsonNode withoutHarmlessSettings(JsonNode stack) {
         for (JsonNode containers : stack.findValues("ContainerDefinitions")) {
             containers.forEach(container -> ((ObjectNode) container).remove(List.of("Environment", "HealthCheck")));
         }
+        stack.withObject("/ServerGroup/Properties").remove("InstanceMaintenancePolicy");
+        stack.withObject("/ServerTask").remove("UpdateReplacePolicy");
+        stack.withObject("/ClientTask").remove("UpdateReplacePolicy");
         return stack;
+    }
+
+    @Test
+    void endsAServersInstanceBeforeItLaunchesTheNext() {
+        JsonNode policy = resources(TEMPLATE).at("/ServerGroup/Properties/InstanceMaintenancePolicy");
+
+        assertEquals(100, policy.path("MaxHealthyPercentage").asInt());
+        assertEquals(66, policy.path("MinHealthyPercentage").asInt());
     }
 
     @ParameterizedTest
