@@ -13,6 +13,11 @@ output "client_security_group_id" {
   value       = aws_security_group.agent["client"].id
 }
 
+output "client_dns_user_data" {
+  description = "A script for their user data, which [forwards `.consul`](#dns-on-your-instances) to the client."
+  value       = file("${path.module}/forward-dns.sh")
+}
+
 output "server_cluster_name" {
   description = "The servers' ECS cluster. Run nothing else in it."
   value       = aws_ecs_cluster.server.name
