@@ -1,8 +1,11 @@
 package consul.launcher.demo;
 
+import static consul.launcher.demo.Agents.CLIENT;
+import static consul.launcher.demo.Agents.FIRST;
+import static consul.launcher.demo.Agents.LAST;
+import static consul.launcher.demo.Agents.SERVERS;
 import static consul.launcher.testkit.Unchecked.io;
 
-import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
@@ -14,30 +17,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The program behind `bin/demo`, a cluster whose servers are replaced as by an autoscaling group: `Main LAUNCHER
-/// CONSUL DIRECTORY [--secure] [--advise] [--check]`. It ends with TERM; a terminal's INT would reach the agents too,
-/// so `bin/demo` turns that into TERM.
+/// CONSUL DIRECTORY [--secure] [--advise | --check | --runbook]`. It ends with TERM; a terminal's INT would reach the
+/// agents too, so `bin/demo` turns that into TERM.
 public final class Main {
 
-    private static final int SERVERS = 3;
-
-    /// The last part of the first server's address.
-    private static final int FIRST = 11;
-
-    /// Of the addresses that servers may ever have.
-    private static final int LAST = 60;
-
-    private static final String CLIENT = "127.0.0.10";
-    private static final String CLIENT_INSTANCE = "i-0aa00000000000010";
+    private static final String HOW_TO_STOP = "Ctrl-C stops everything and leaves nothing behind.\n";
 
     /// How often the running cluster is looked at.
     private static final Duration LOOK = Duration.ofMillis(300);
@@ -51,15 +41,10 @@ public final class Main {
     private final LocalCluster cluster;
     private final Path directory;
 
-    /// `auto`, or `advise`, with which a person recovers the cluster.
-    private final String recovery;
-
-    /// The variables for ACLs, TLS and the gossip key; empty without `--secure`.
-    private final Map<String, String> secrets = new TreeMap<>();
+    private final Agents agents;
 
     private final List<LocalAgent> servers = new ArrayList<>();
     private final Instant start = Instant.now();
-    private int next = FIRST;
 
     private final Set<String> shown = new HashSet<>();
     private volatile boolean stopping;
@@ -68,7 +53,7 @@ public final class Main {
     private Main(LocalCluster cluster, Path directory, String recovery) {
         this.cluster = cluster;
         this.directory = directory;
-        this.recovery = recovery;
+        agents = new Agents(cluster, recovery);
     }
 
     public static void main(String[] args) {
@@ -76,18 +61,21 @@ public final class Main {
         Path directory = Path.of(args[2]);
         List<String> options = List.of(args).subList(3, args.length);
         Main demo = new Main(
-                new LocalCluster(Path.of(args[0]), consul, directory, addresses(FIRST, FIRST + SERVERS - 1)),
+                new LocalCluster(Path.of(args[0]), consul, directory, Agents.addresses(FIRST, FIRST + SERVERS - 1)),
                 directory,
-                options.contains("--advise") ? "advise" : "auto");
+                options.contains("--advise") || options.contains("--runbook") ? "advise" : "auto");
         Runtime.getRuntime().addShutdownHook(new Thread(demo::stop));
         try {
             if (options.contains("--secure")) {
                 demo.makeSecrets();
             }
-            demo.form();
-            if (options.contains("--check")) {
+            if (options.contains("--runbook")) {
+                demo.rehearse();
+            } else if (options.contains("--check")) {
+                demo.form();
                 demo.check();
             } else {
+                demo.form();
                 demo.explain();
                 demo.stay();
             }
@@ -118,22 +106,22 @@ public final class Main {
         }
     }
 
-    private static List<String> addresses(int first, int last) {
-        return IntStream.rangeClosed(first, last)
-                .mapToObj(number -> "127.0.0." + number)
-                .toList();
-    }
-
     private void makeSecrets() {
-        secrets.putAll(ClusterSecrets.all(cluster));
-        secrets.put("CONSUL_SERVER_ACCESS", "strict");
-        cluster.useToken(managementToken());
+        agents.makeSecrets();
         event("made three tokens, a certificate and a gossip key, which the agents get as variables");
     }
 
-    /// Empty text without `--secure`.
-    private String managementToken() {
-        return secrets.getOrDefault(ClusterSecrets.MANAGEMENT, "");
+    private void rehearse() {
+        Rehearsal rehearsal = new Rehearsal(cluster, agents, directory, this::event);
+        Path shell = rehearsal.form();
+        System.out.println("\n" + bold("A cluster to practise docs/runbook.md with, in another terminal"));
+        row("Open a shell", shell.toString());
+        row("There, begin with", "cause");
+        System.out.println("\n" + HOW_TO_STOP);
+        while (!stopping) {
+            LockSupport.parkNanos(LOOK.toNanos());
+            rehearsal.step();
+        }
     }
 
     private void form() {
@@ -141,9 +129,7 @@ public final class Main {
         for (int i = 0; i < SERVERS; i++) {
             launch();
         }
-        // Without the servers' tag, or it would count as one that may hold their data.
-        cluster.ec2().command("launch", "id=" + CLIENT_INSTANCE + ",address=" + CLIENT);
-        start(LocalAgent.Spec.client(CLIENT_INSTANCE, CLIENT));
+        writeExec(agents.startClient());
         event("three servers and a client start, each by: consul-launcher run agent");
         cluster.awaitFormed();
         event("they are a cluster, whose leader is "
@@ -157,8 +143,8 @@ public final class Main {
 
     private void check() {
         new Checks(cluster, servers.getFirst()).run();
-        if (!secrets.isEmpty()) {
-            new SecureChecks(cluster, managementToken()).runAll("127.0.0." + (LAST + 1));
+        if (agents.managementToken().isPresent()) {
+            new SecureChecks(cluster, agents.managementToken().get()).runAll("127.0.0." + (LAST + 1));
             System.out.println("      ok  applications register and resolve, and strangers are refused");
         }
         checksPassed = true;
@@ -181,56 +167,20 @@ public final class Main {
 
     /// What an autoscaling group does: an instance with a server on it.
     private LocalAgent launch() {
-        int number = next++;
-        LocalAgent server = start(LocalAgent.Spec.server("i-0aa000000000000" + number, "127.0.0." + number)
-                .inZone("eu-central-1" + "abc".charAt(number % SERVERS)));
+        LocalAgent server = agents.start(
+                agents.nextServer(servers.stream().map(LocalAgent::spec).toList()));
         servers.add(server);
+        writeExec(server);
         return server;
     }
 
-    /// Starts an agent whose launcher recovers a lost quorum soon.
-    private LocalAgent start(LocalAgent.Spec spec) {
-        Map<String, String> variables =
-                cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", addresses(FIRST, LAST));
-        variables.putAll(Map.of(
-                "CONSUL_QUORUM_RECOVERY",
-                recovery,
-                "CONSUL_QUORUM_RECOVERY_CONFIRM",
-                "10s",
-                "CONSUL_SNAPSHOT_URL",
-                "file://" + cluster.share("snapshots"),
-                "CONSUL_SNAPSHOT_INTERVAL",
-                "1m",
-                "CONSUL_SNAPSHOT_RESTORE",
-                recovery));
-        variables.put("CONSUL_STATUS_LOG", "demo");
-        variables.putAll(secrets);
-        if (spec.role() == LocalAgent.Role.CLIENT) {
-            variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
-        }
-        LocalAgent agent = cluster.start(spec, variables);
-        writeShell(agent);
-        return agent;
-    }
-
-    /// A script that runs a command as `docker exec` does in the agent's container, named by its address.
-    private void writeShell(LocalAgent agent) {
-        String variables = agent.environment().entrySet().stream()
-                .map(variable -> "'" + (variable.getKey() + "=" + variable.getValue()).replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
-        Path script = directory.resolve(agent.spec().address());
-        io(() -> Files.writeString(
-                script,
-                "#!/bin/sh\nexec env -i " + variables + " CONSUL_HTTP_ADDR="
-                        + agent.spec().address() + ":8500 \"$@\"\n"));
-        if (!script.toFile().setExecutable(true)) {
-            throw new IllegalStateException(script + " can't be made executable");
-        }
+    private void writeExec(LocalAgent agent) {
+        Agents.writeExec(directory.resolve(agent.spec().address()), agent);
     }
 
     private void explain() {
         suggestCommands();
-        System.out.println("Ctrl-C stops everything and leaves nothing behind.\n");
+        System.out.println(HOW_TO_STOP);
     }
 
     /// Prints the addresses and commands of the servers that run now.
@@ -240,11 +190,9 @@ public final class Main {
         System.out.println();
         System.out.println(bold("A Consul cluster to look at"));
         row("Web UI", "http://" + first + ":8500/ui");
-        if (secrets.isEmpty()) {
-            row("Members", exec + " consul members");
-        } else {
-            suggestSecureCommands(exec);
-        }
+        agents.managementToken()
+                .ifPresentOrElse(
+                        token -> suggestSecureCommands(exec, token), () -> row("Members", exec + " consul members"));
         row("Flags and origins", exec + " consul-launcher plan agent");
         row("Logs", directory + "/*.log");
         System.out.println();
@@ -253,23 +201,23 @@ public final class Main {
         row("Take a snapshot", exec + " consul-launcher snapshot save");
         row("Look into it", exec + " consul-launcher snapshot inspect");
         suggestLosses();
-        if (recovery.equals("advise")) {
+        if (!agents.recoverByThemselves()) {
             row("Recover by hand", exec + " consul-launcher recovery plan, then apply HASH");
         }
         System.out.println();
     }
 
-    private void suggestSecureCommands(String onServer) {
+    private void suggestSecureCommands(String onServer, String token) {
         String onClient = directory.resolve(CLIENT).toString();
-        row("Log in with", managementToken());
-        row("Members", onServer + " consul members -token=" + managementToken());
+        row("Log in with", token);
+        row("Members", onServer + " consul members -token=" + token);
         row("Is refused", onClient + " consul kv put hello world");
         row("Needs no token", onClient + " consul services register -name=web -port=80");
     }
 
     /// With the numbers of the processes that run now; the oldest server, whose UI is open, is spared.
     private void suggestLosses() {
-        boolean automatic = recovery.equals("auto");
+        boolean automatic = agents.recoverByThemselves();
         long last = consulOf(servers.getLast());
         row("Lose a server", "kill -9 " + last);
         String two = "kill -9 " + last + " " + consulOf(servers.get(1));
