@@ -4,6 +4,7 @@ import static consul.launcher.testkit.ClusterSecrets.MANAGEMENT;
 
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.DocPage;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.SecureChecks;
@@ -21,6 +22,10 @@ import java.util.UUID;
 final class SecureDrill {
 
     private static final Duration LONGEST_WAIT_FOR_TOKENS = Duration.ofSeconds(10);
+
+    /// The leader compares its policies every five minutes.
+    private static final Duration LONGEST_WIDE_POLICY = Duration.ofMinutes(7);
+
     private static final DocPage PAGE = new DocPage(Path.of("docs/acl.md"));
     private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
     private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
@@ -42,6 +47,7 @@ final class SecureDrill {
         }
         switch (scenario) {
             case SECURE -> newCluster();
+            case SECURE_WIDE_POLICY -> restoreWidePolicy();
             case SECURE_REFRESH,
                     SECURE_MAJORITY,
                     SECURE_STRICT,
@@ -133,6 +139,47 @@ final class SecureDrill {
         awaitTokens(server);
         stage.figure("new tokens after the restore", restored, Instant.now());
         requireNoLoss();
+    }
+
+    private void restoreWidePolicy() {
+        stage.form(3);
+        stage.endWrites();
+        LocalAgent server = stage.servers().getFirst();
+        awaitTokens(server);
+        String narrow = agentPolicy(server);
+        String snapshot = cluster.share("by-hand").resolve("wide.snap").toString();
+        writePolicy(server, narrow.replace("operator = \\\"read", "operator = \\\"write"));
+        manage(server, "snapshot", "save", snapshot);
+        writePolicy(server, narrow);
+
+        manage(server, "snapshot", "restore", snapshot);
+        Instant restored = Instant.now();
+        Stage.require(isWide(server), "the restore has brought the wide policy back");
+        Eventually.until("the narrow policy", LONGEST_WIDE_POLICY, () -> !isWide(server));
+        stage.figure("narrow again after the restore", restored, Instant.now());
+    }
+
+    private static String agentPolicy(LocalAgent server) {
+        return LocalCluster.value(() -> "the agents' policy", () -> server.get("/v1/acl/policy/name/consul-agent"));
+    }
+
+    private static boolean isWide(LocalAgent server) {
+        return agentPolicy(server).contains("operator = \\\"write");
+    }
+
+    /// @param policy as Consul has shown it, beginning with its id
+    private static void writePolicy(LocalAgent server, String policy) {
+        String id = policy.replaceFirst("(?s)\\{\"ID\":\"([^\"]+).*", "$1");
+        Stage.require(server.put("/v1/acl/policy/" + id, policy) == 200, "the policy is written");
+    }
+
+    private void manage(LocalAgent server, Object... words) {
+        cluster.consul()
+                .command(words)
+                .with("CONSUL_HTTP_ADDR", server.spec().address() + ":8500")
+                .with("CONSUL_HTTP_TOKEN", secret(MANAGEMENT))
+                .run()
+                .exits(0);
     }
 
     private void secureRunningCluster(EcsCluster ecs) {

@@ -2,12 +2,17 @@ package consul.launcher.operator.acl;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.ConsulClient;
+import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.SecuritySettings;
 import consul.launcher.settings.Variables;
 import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.tls.TlsException;
 import consul.launcher.variable.Environment;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +68,33 @@ final class ServerAccessConsulIT {
                 assertTrue(isAllowed ? said.exitCode() == 0 : said.stderr().contains("403"), row + ": " + said);
             }
         }
+    }
+
+    /// What a leaving server asks when its own agent has no route to the leader. With an id that no server has, Consul
+    /// gets as far as looking for it, so nothing changes.
+    @ParameterizedTest
+    @CsvSource({"shared, 127.0.72.3", "strict, 127.0.72.4"})
+    void letsALauncherChangeRaftAtAnotherServer(String mode, String network, @TempDir Path directory)
+            throws TlsException {
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1))) {
+            Map<String, String> variables = ClusterSecrets.all(cluster);
+            variables.put("CONSUL_SERVER_ACCESS", mode);
+            LocalAgent server = cluster.start(LocalAgent.Spec.server("i-0ac00000000000003", network + 1), variables);
+            server.awaitLog("created the token of CONSUL_ACL_AGENT_TOKEN");
+            var own = new ConsulApiSettings.Address.Tcp(false, network + 2, ConsulApiSettings.PORT);
+            var settings = ConsulApiSettings.from(new Environment(variables));
+            ConsulClient other = new ConsulClient(own, settings, Eventually.PATIENCE).at(network + 1);
+
+            assertNotFound(other.removePeer("none"));
+            if (server.canTransferLeadership()) {
+                assertNotFound(other.transferLeaderTo("none"));
+            }
+        }
+    }
+
+    private static void assertNotFound(ApiAnswer<?> answer) {
+        assertTrue(
+                answer instanceof ApiAnswer.Refused<?> refused && refused.text().contains("none"), answer::toString);
     }
 
     private static String token(SecuritySettings security, String name) {
