@@ -16,7 +16,7 @@ defaults:
     shell: bash
 
 jobs:
-  # Everything on a push, and the official images at night.
+  # Everything on a push, and at night the official images and the long runs.
   test:
     strategy:
       fail-fast: false
@@ -63,6 +63,12 @@ jobs:
         run: |
           git fetch --quiet --unshallow
           bin/module-life
+      - if: github.event_name == 'schedule'
+        run: bin/drill --all --check
+      - if: github.event_name == 'schedule'
+        run: |
+          bin/drill --faults --check
+          bin/drill --alarms --check
 
   # Each architecture's image is built on that architecture.
   image:

@@ -9,17 +9,21 @@ from pathlib import Path
 from typing import Any
 
 import boto3  # type: ignore[import-not-found]
-from moto.s3.models import s3_backends  # type: ignore[import-not-found]
-from moto_shim import ACCOUNT, PORT, REGION, Json, Shim
+from module_agents import ADDRESSES, Agents
+from moto_shim import PORT, REGION, Json, Shim
 
 TOOLS = Path(sys.argv[1])
 WORK = Path(sys.argv[2])
 MODULE = "module.consul."
 GROUP = "aws_autoscaling_group.server"
-SNAPSHOT = "consul/kept.snap"
+# What the module's README names after a destroy that has failed.
+PROTECTIONS = [f"-target={MODULE}aws_s3_bucket_{part}.snapshots" for part in ("policy", "lifecycle_configuration")]
+TAGS = {"team": "platform"}
 ENVIRONMENT = {
     "PATH": os.environ["PATH"],
+    "JAVA_HOME": os.environ["JAVA_HOME"],
     "HOME": str(WORK),
+    "TMPDIR": str(WORK),
     "AWS_ENDPOINT_URL": f"http://127.0.0.1:{PORT}",
     # Its host names begin with the account, so the shim is their proxy.
     "AWS_ENDPOINT_URL_S3_CONTROL": "http://s3-control.invalid",
@@ -58,7 +62,8 @@ class Cluster:
 
     def run(self, command: str, *arguments: str, **changes: object) -> subprocess.CompletedProcess[str]:
         """The changes of the inputs hold for this run alone."""
-        root = {"provider": {"aws": {"s3_use_path_style": True}}, "module": {"consul": self.inputs | changes}}
+        root: Json = {"provider": {"aws": {"s3_use_path_style": True}}, "module": {"consul": self.inputs | changes}}
+        root["output"] = {"dns": {"value": '${try(module.consul.client_dns_user_data, "")}'}}
         (self.directory / "main.tf.json").write_text(json.dumps(root))
         approval = ["-auto-approve"] if command in ("apply", "destroy") else []
         words = [f"{TOOLS}/bin/terraform", *command.split(), "-no-color", *approval, *arguments]
@@ -80,6 +85,9 @@ class Cluster:
         actions = {each["address"].removeprefix(MODULE): each["change"]["actions"] for each in changes}
         return {address: action for address, action in actions.items() if action != ["no-op"]}
 
+    def output(self, name: str) -> str:
+        return self.succeeds("output", "-raw", name)
+
 
 class Life:
     """The steps, in their order. Each begins where the one before has ended."""
@@ -94,20 +102,25 @@ class Life:
         ami = aws("ec2").describe_images()["Images"][0]["ImageId"]
         inputs = {"vpc_id": vpc, "subnet_ids": [each["Subnet"]["SubnetId"] for each in subnets], "ami_id": ami}
         self.old = Cluster("old", inputs)
-        self.new = Cluster("new", inputs)
+        self.new = Cluster("new", inputs | {"tags": TAGS, "server_environment": {"CONSUL_SNAPSHOT_RESTORE": "auto"}})
         self.bucket = ""
 
     def steps(self) -> list[Callable[[], None]]:
         return [
             self.a_released_state_is_upgraded_in_place,
+            self.a_server_saves_a_snapshot_in_the_bucket,
+            self.a_destroy_that_fails_leaves_the_bucket_private,
             self.a_bucket_outside_the_state_stays_protected,
             self.a_failed_first_deployment_fails_apply,
             self.a_second_apply_works_and_leaves_nothing_to_plan,
-            self.the_servers_get_the_kept_bucket,
+            self.disks_and_tasks_have_the_tags,
+            self.a_new_cluster_restores_from_the_kept_bucket,
+            self.an_instance_resolves_services_and_other_names,
             self.clients_get_no_image_that_fails_on_the_servers,
             self.the_former_task_definition_stays,
             self.tokens_and_the_gossip_key_rotate,
-            self.another_datacenter_is_refused,
+            self.another_datacenter_or_name_is_refused,
+            self.another_timeout_of_a_hook_replaces_nothing,
             self.the_group_shrinks_before_the_service,
             self.the_certificate_and_the_authority_rotate,
             self.destroy_leaves_an_existing_bucket_alone,
@@ -121,18 +134,26 @@ class Life:
         require(all(address.startswith("aws_ecs_task_definition.") for address in deleted), f"it deletes {deleted}")
         self.old.apply()
 
-    def a_bucket_outside_the_state_stays_protected(self) -> None:
+    def a_server_saves_a_snapshot_in_the_bucket(self) -> None:
         self.bucket = aws("s3").list_buckets()["Buckets"][0]["Name"]
-        # Not by the API, where the bucket's policy refuses plain HTTP.
-        store = s3_backends[ACCOUNT]["aws"]
-        store.put_object(self.bucket, SNAPSHOT, b"state")
+        with self.agents("old", "saving") as agents:
+            agents.output_on_server("consul", "kv", "put", "kept", "state")
+            agents.output_on_server("consul-launcher", "snapshot", "save")
+        require(self.has_snapshots(), "the bucket is empty")
+
+    def a_destroy_that_fails_leaves_the_bucket_private(self) -> None:
+        require("BucketNotEmpty" in self.old.run("destroy").stderr, "it doesn't fail at the bucket")
+        require(self.is_private(), "the block of public access is gone")
+
+    def a_bucket_outside_the_state_stays_protected(self) -> None:
+        self.old.apply(*PROTECTIONS)
         of_bucket = [address for address in self.old.succeeds("state list").split() if "aws_s3_bucket" in address]
         self.old.succeeds("state rm", *of_bucket)
         self.old.succeeds("destroy")
         require(not aws("autoscaling").describe_auto_scaling_groups()["AutoScalingGroups"], "the group is left")
-        bucket = store.get_bucket(self.bucket)
-        require(bucket.policy and bucket.public_access_block and bucket.is_versioned, "a protection is gone")
-        require(store.get_object(self.bucket, SNAPSHOT), "the snapshot is gone")
+        require("OnlyHttps" in aws("s3").get_bucket_policy(Bucket=self.bucket)["Policy"], "the policy is gone")
+        require(aws("s3").get_bucket_versioning(Bucket=self.bucket)["Status"] == "Enabled", "it keeps no versions")
+        require(self.is_private() and self.has_snapshots(), "it is public, or empty")
 
     def a_failed_first_deployment_fails_apply(self) -> None:
         if "existing_bucket" in (WORK / "tried/terraform/variables.tf").read_text():
@@ -146,19 +167,36 @@ class Life:
         planned = self.new.planned()
         require(not planned, f"it plans {planned}")
 
-    def the_servers_get_the_kept_bucket(self) -> None:
-        store = {"name": "CONSUL_SNAPSHOT_URL", "value": f"s3://{self.bucket}/consul"}
-        require(store in self.container("server")["environment"], "they have another one")
+    def disks_and_tasks_have_the_tags(self) -> None:
+        template = aws("ec2").describe_launch_templates()["LaunchTemplates"][0]["LaunchTemplateId"]
+        version = aws("ec2").describe_launch_template_versions(LaunchTemplateId=template)["LaunchTemplateVersions"][0]
+        tagged = [each["ResourceType"] for each in version["LaunchTemplateData"].get("TagSpecifications", [])]
+        require("volume" in tagged, "the disks lack them")
+        require(self.ecs.by_name["new-server"].get("propagateTags") == "SERVICE", "the tasks lack them")
+
+    def a_new_cluster_restores_from_the_kept_bucket(self) -> None:
+        require("existing_bucket" in self.new.inputs, "the module can't be given a bucket")
+        with self.agents("new", "restoring") as agents:
+            require(agents.output_on_server("consul", "kv", "get", "kept") == "state", "the key has another value")
+
+    def an_instance_resolves_services_and_other_names(self) -> None:
+        script = WORK / "user-data"
+        script.write_text(self.new.output("dns"))
+        require(script.read_text(), "the module has no script for that")
+        words = ["bin/lib/resolve-on-instance", str(script), "consul.service.consul", "vpc.example"]
+        with self.agents("new", "resolving") as agents:
+            found = agents.output_of(lambda: subprocess.run(words, capture_output=True, text=True, check=False))
+        require(found.split() == [ADDRESSES["server"], "10.0.0.9"], f"it finds {found}")
 
     def clients_get_no_image_that_fails_on_the_servers(self) -> None:
-        before = self.container("client")["image"]
+        before = self.container("new-client")["image"]
         self.require_failed_deployment(image="registry.example/consul:mistyped")
-        require(self.container("client")["image"] == before, "the clients have it")
+        require(self.container("new-client")["image"] == before, "the clients have it")
 
     def the_former_task_definition_stays(self) -> None:
         former = self.ecs.by_name["new-server"]["taskDefinition"]
         self.new.apply(image="registry.example/consul:2")
-        require(self.container("client")["image"].endswith(":2"), "the clients lack the new image")
+        require(self.container("new-client")["image"].endswith(":2"), "the clients lack the new image")
         require(former in aws("ecs").list_task_definitions(status="ACTIVE")["taskDefinitionArns"], "it is gone")
 
     def tokens_and_the_gossip_key_rotate(self) -> None:
@@ -166,8 +204,18 @@ class Life:
         tokens = {f"CONSUL_ACL_{kind}_TOKEN" for kind in ("MANAGEMENT", "AGENT", "DEFAULT")}
         self.require_rotation(tokens | {"CONSUL_ENCRYPT"}, rotation=rotation)
 
-    def another_datacenter_is_refused(self) -> None:
-        require("ends it" in self.new.run("plan", datacenter="west").stderr, "it is planned")
+    def another_datacenter_or_name_is_refused(self) -> None:
+        require("ends it" in self.new.run("plan", datacenter="west").stderr, "the datacenter is planned")
+        require("ends it" in self.new.run("plan", name="other").stderr, "the name is planned")
+
+    def another_timeout_of_a_hook_replaces_nothing(self) -> None:
+        source = WORK / "tried/terraform/instances.tf"
+        original = source.read_text()
+        require("= 900" in original, "the launch hook's timeout isn't found")
+        source.write_text(original.replace("= 900", "= 600"))
+        planned = self.new.planned()
+        source.write_text(original)
+        require("delete" not in planned.get(GROUP, []), "the group is replaced")
 
     def the_group_shrinks_before_the_service(self) -> None:
         self.new.apply(servers=5)
@@ -188,7 +236,7 @@ class Life:
 
     def destroy_leaves_an_existing_bucket_alone(self) -> None:
         self.new.succeeds("destroy")
-        require(s3_backends[ACCOUNT]["aws"].get_object(self.bucket, SNAPSHOT), "the snapshot is gone")
+        require(self.has_snapshots(), "the snapshots are gone")
 
     def require_failed_deployment(self, **changes: object) -> None:
         self.ecs.fails = True
@@ -197,20 +245,37 @@ class Life:
         require("circuit breaker" in result.stderr, f"apply exits with {result.returncode}: {result.stderr}")
 
     def require_rotation(self, variables: set[str], **changes: object) -> None:
-        before = self.secrets()
+        before = self.secrets("new-server")
         self.new.apply(**changes)
-        changed = {name for name, value in self.secrets().items() if value != before[name]}
+        changed = {name for name, value in self.secrets("new-server").items() if value != before[name]}
         require(changed == variables, f"{changes} changes {changed}")
 
-    def container(self, agent: str) -> Json:
-        arn = self.ecs.by_name[f"new-{agent}"]["taskDefinition"]
+    def has_snapshots(self) -> bool:
+        return any(each["Key"].endswith(".snap") for each in aws("s3").list_objects_v2(Bucket=self.bucket).get("Contents", []))
+
+    def is_private(self) -> bool:
+        s3 = aws("s3")
+        try:
+            return all(s3.get_public_access_block(Bucket=self.bucket)["PublicAccessBlockConfiguration"].values())
+        except s3.exceptions.ClientError:
+            return False
+
+    def agents(self, cluster: str, directory: str) -> Agents:
+        containers = {agent: self.container(f"{cluster}-{agent}") for agent in ADDRESSES}
+        for agent, container in containers.items():
+            secrets = self.secrets(f"{cluster}-{agent}")
+            container["environment"] += [{"name": name, "value": value} for name, value in secrets.items()]
+        return Agents(WORK / directory, containers)
+
+    def container(self, service: str) -> Json:
+        arn = self.ecs.by_name[service]["taskDefinition"]
         container: Json = aws("ecs").describe_task_definition(taskDefinition=arn)["taskDefinition"]["containerDefinitions"][0]
         return container
 
-    def secrets(self) -> dict[str, str]:
-        """What a new task of the servers gets."""
+    def secrets(self, service: str) -> dict[str, str]:
+        """What a new task of the service gets."""
         values = {}
-        for secret in self.container("server")["secrets"]:
+        for secret in self.container(service)["secrets"]:
             arn, version = secret["valueFrom"].split(":::")
             values[secret["name"]] = aws("secretsmanager").get_secret_value(SecretId=arn, VersionId=version)["SecretString"]
         return values

@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import parse_qs
 
 from moto.moto_server import werkzeug_app  # type: ignore[import-not-found]
+from moto.s3.models import FakeBucket  # type: ignore[import-not-found]
 from werkzeug.serving import make_server  # type: ignore[import-not-found]
 
 Json = dict[str, Any]
@@ -103,6 +104,8 @@ class Shim:
         self._moto = werkzeug_app.DomainDispatcherApplication(werkzeug_app.create_backend_app)
 
     def start(self) -> None:
+        # The module's policy refuses plain HTTP.
+        FakeBucket.get_permission = lambda *_: None
         logging.getLogger("werkzeug").setLevel(logging.ERROR)
         Thread(target=make_server("127.0.0.1", PORT, self, threaded=True).serve_forever, daemon=True).start()
 
