@@ -36,7 +36,7 @@ final class BenchProcessIT {
     @Test
     void measuresTheStartWithASlowMetadataService() throws IOException {
         Files.createDirectory(root.resolve("docs"));
-        for (String page : List.of("README.md", "docs/benchmarks.md")) {
+        for (String page : List.of("README.md", "docs/benchmarks.md", "docs/availability.md")) {
             Files.copy(Path.of(page), root.resolve(page));
         }
 

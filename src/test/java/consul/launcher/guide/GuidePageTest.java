@@ -105,7 +105,12 @@ final class GuidePageTest {
     void hasTheFiguresOfTheBenchmarksInTheReadme() throws IOException {
         String readme = Files.readString(Path.of("README.md"));
         assertTrue(readme.contains("<!-- figures -->"), readme);
-        assertEquals(ReadmeFigures.update(readme, Files.readString(Path.of("docs/benchmarks.md"))), readme);
+        assertEquals(
+                ReadmeFigures.update(
+                        readme,
+                        Files.readString(Path.of("docs/benchmarks.md")),
+                        Files.readString(Path.of("docs/availability.md"))),
+                readme);
     }
 
     /// As GitHub makes them.

@@ -78,7 +78,9 @@ public final class Main {
             Files.writeString(document, replaced(Files.readString(document), part, withoutGoal));
         }
         Path readme = Path.of(args[2], "README.md");
-        Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document)));
+        String availability = Files.readString(document.resolveSibling("availability.md"));
+        Files.writeString(
+                readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), availability));
         System.exit(0);
     }
 
