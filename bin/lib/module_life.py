@@ -102,7 +102,7 @@ class Life:
         ami = aws("ec2").describe_images()["Images"][0]["ImageId"]
         inputs = {"vpc_id": vpc, "subnet_ids": [each["Subnet"]["SubnetId"] for each in subnets], "ami_id": ami}
         self.old = Cluster("old", inputs)
-        self.new = Cluster("new", inputs | {"tags": TAGS, "server_environment": {"CONSUL_SNAPSHOT_RESTORE": "auto"}})
+        self.new = Cluster("new", inputs | {"tags": TAGS})
         self.bucket = ""
 
     def steps(self) -> list[Callable[[], None]]:
@@ -177,6 +177,7 @@ class Life:
     def a_new_cluster_restores_from_the_kept_bucket(self) -> None:
         require("existing_bucket" in self.new.inputs, "the module can't be given a bucket")
         with self.agents("new", "restoring") as agents:
+            agents.output_on_server("consul-launcher", "snapshot", "restore", "--yes", "latest")
             require(agents.output_on_server("consul", "kv", "get", "kept") == "state", "the key has another value")
 
     def an_instance_resolves_services_and_other_names(self) -> None:
