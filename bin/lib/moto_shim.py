@@ -10,6 +10,7 @@ from threading import Thread
 from typing import Any
 from urllib.parse import parse_qs
 
+from moto.ec2.models.launch_templates import LaunchTemplateVersion  # type: ignore[import-not-found]
 from moto.moto_server import werkzeug_app  # type: ignore[import-not-found]
 from moto.s3.models import FakeBucket  # type: ignore[import-not-found]
 from werkzeug.serving import make_server  # type: ignore[import-not-found]
@@ -106,6 +107,8 @@ class Shim:
     def start(self) -> None:
         # The module's policy refuses plain HTTP.
         FakeBucket.get_permission = lambda *_: None
+        # moto can't launch an instance with the user data of a template's second version.
+        LaunchTemplateVersion.user_data = None
         logging.getLogger("werkzeug").setLevel(logging.ERROR)
         Thread(target=make_server("127.0.0.1", PORT, self, threaded=True).serve_forever, daemon=True).start()
 
