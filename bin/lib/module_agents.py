@@ -6,7 +6,7 @@ import time
 import uuid
 from collections.abc import Callable
 from pathlib import Path
-from types import TracebackType
+from typing import Self
 
 from moto_shim import Json
 
@@ -25,7 +25,7 @@ class Agents:
         self._containers = containers
         self._processes: list[subprocess.Popen[bytes]] = []
 
-    def __enter__(self) -> "Agents":
+    def __enter__(self) -> Self:
         self._directory.mkdir()
         for agent, container in self._containers.items():
             with (self._directory / f"{agent}.log").open("w") as log:
@@ -33,7 +33,7 @@ class Agents:
                 self._processes.append(subprocess.Popen(words, env=self._environment(agent), stdout=log, stderr=log))
         return self
 
-    def __exit__(self, kind: type | None, error: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(self, *_: object) -> None:
         for process in reversed(self._processes):
             process.terminate()
             process.wait()
