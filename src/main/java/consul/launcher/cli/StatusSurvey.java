@@ -43,7 +43,6 @@ final class StatusSurvey {
     private static final Duration LIMIT = Duration.ofMillis(3500);
 
     private static final Duration SERVERS_LIMIT = Duration.ofSeconds(2);
-    private static final Verdict LATE = new Verdict(false, "unknown: no answer in time");
 
     private final LauncherContext context;
     private final Settings settings;
@@ -81,8 +80,8 @@ final class StatusSurvey {
         Vitals withoutLeader = probe.withoutLeader();
         CompletableFuture<Vitals> vitals = start(probe::read, withoutLeader);
         CompletableFuture<Members> members = start(this::members, Members.UNKNOWN);
-        CompletableFuture<Verdict> snapshots = start(this::snapshots, LATE);
-        CompletableFuture<Verdict> recovery = start(this::recovery, LATE);
+        CompletableFuture<Verdict> snapshots = start(this::snapshots, Verdict.LATE);
+        CompletableFuture<Verdict> recovery = start(this::recovery, Verdict.LATE);
         return new ClusterStatus(
                 vitals.join(), members.join().servers(), members.join().clients(), snapshots.join(), recovery.join());
     }

@@ -26,7 +26,9 @@ public record ClusterStatus(
     public record Clients(long alive, long failed) {}
 
     /// A state in words, which is told as a warning unless it is good.
-    public record Verdict(boolean good, String text) {}
+    public record Verdict(boolean good, String text) {
+        public static final Verdict LATE = new Verdict(false, "unknown: no answer in time");
+    }
 
     /// @param section of the runbook
     public record Finding(Level level, String text, String section) {}
@@ -70,7 +72,10 @@ public record ClusterStatus(
     private Finding ofMissingLeader() {
         return hasLeader().isPresent()
                 ? new Finding(Level.CRITICAL, "this agent knows no leader", "no-leader")
-                : new Finding(Level.CRITICAL, "this agent doesn't answer, so ask another server", "first");
+                : new Finding(
+                        Level.CRITICAL,
+                        "this agent doesn't answer in time, so ask again or ask another server",
+                        "first");
     }
 
     private static Optional<Finding> ofCertificate(long days) {
@@ -89,13 +94,28 @@ public record ClusterStatus(
         if (vitals.failureTolerance().get() == 0) {
             return Optional.of(warning("one more failed server ends the quorum", "no-tolerance"));
         }
-        if (!servers.survivesZone().orElse(false)) {
-            return Optional.of(warning("the loss of one zone may end the quorum", "no-tolerance"));
+        if (servers.survivesZone().orElse(false)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return Optional.of(warning(whyNoZoneMayFail(), "no-tolerance"));
+    }
+
+    private String whyNoZoneMayFail() {
+        Optional<ServerTable.Row> silent = servers.rows().stream()
+                .filter(row -> row.votes() && !row.answers())
+                .findFirst();
+        if (silent.isPresent()) {
+            return "the voter " + silent.get().name() + " doesn't answer, or isn't alive";
+        }
+        return servers.survivesZone().isPresent()
+                ? "the loss of one zone may end the quorum"
+                : "the servers' zones aren't known";
     }
 
     private Optional<Finding> ofRecovery() {
+        if (recovery.equals(Verdict.LATE)) {
+            return Optional.of(warning("it isn't known whether a recovery would work, so ask again", "first"));
+        }
         return recovery.good()
                 ? Optional.empty()
                 : Optional.of(warning("a lost quorum may not be recovered", "no-leader"));

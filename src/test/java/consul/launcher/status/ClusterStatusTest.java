@@ -2,8 +2,10 @@ package consul.launcher.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,9 +56,35 @@ final class ClusterStatusTest {
                 status.findings().stream().map(ClusterStatus.Finding::section).collect(Collectors.joining(" ")));
     }
 
+    @Test
+    void namesASilentVoterInsteadOfBlamingTheZones() {
+        assertEquals(List.of("the voter i-1 doesn't answer, or isn't alive"), textsOf("ab-", GOOD));
+    }
+
+    @Test
+    void blamesNoZoneIfNoServerHasAnswered() {
+        assertEquals(List.of("the servers' zones aren't known"), textsOf("", GOOD));
+    }
+
+    @Test
+    void doubtsNoRecoveryThatWasOnlyAskedTooLate() {
+        assertEquals(
+                List.of("it isn't known whether a recovery would work, so ask again"),
+                textsOf("abc", ClusterStatus.Verdict.LATE));
+    }
+
+    /// Of a cluster whose leader says that it tolerates a failure.
+    private static List<String> textsOf(String zones, ClusterStatus.Verdict recovery) {
+        var vitals = new Vitals(true, false, Optional.of(1), Optional.empty(), Optional.empty(), Optional.of(10));
+        var servers = new ServerTable(
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
+        var status = new ClusterStatus(vitals, servers, Optional.of(new ClusterStatus.Clients(0, 0)), GOOD, recovery);
+        return status.findings().stream().map(ClusterStatus.Finding::text).toList();
+    }
+
     private static ServerTable.Row voterIn(int letter) {
         Optional<String> zone = Optional.of(Character.toString(letter)).filter(name -> !name.equals("-"));
         return new ServerTable.Row(
-                "", Optional.empty(), zone, Optional.empty(), "alive", ServerTable.Vote.VOTER, zone.map(_ -> 0L));
+                "i-1", Optional.empty(), zone, Optional.empty(), "alive", ServerTable.Vote.VOTER, zone.map(_ -> 0L));
     }
 }
