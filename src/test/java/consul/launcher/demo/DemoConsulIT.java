@@ -107,7 +107,8 @@ final class DemoConsulIT {
                     "aws ssm start-session --target i-0aa00000000000013 <<<'sudo docker exec $(%s) consul-launcher status'"
                             .formatted(runbookCommand("sudo docker ps"));
             LocalCluster.until(
-                    demo::toString, () -> Command.of(shell, "-c", status).run().exitCode() == 0);
+                    demo::toString,
+                    () -> Command.of(shell, "-c", status).run().stdout().contains("leader       yes"));
             demo.signal("TERM");
             awaitText(demo, "demo: stopped, nothing is left behind");
         }
