@@ -400,12 +400,14 @@ final class Stage implements AutoCloseable {
     boolean areVoters(LocalAgent by, int count) {
         List<String> living =
                 servers.stream().map(agent -> agent.spec().address() + ":8300").toList();
-        return servers.stream().allMatch(agent -> voters(agent) == count) && living.containsAll(by.peers());
+        return servers.stream().allMatch(agent -> hasLivingVoters(agent, count, living))
+                && living.containsAll(by.peers());
     }
 
-    private static int voters(LocalAgent agent) {
-        String raft = agent.get("/v1/operator/raft/configuration?stale").orElse("");
-        return raft.split("\"Voter\":true", -1).length - 1;
+    /// By one answer: between two, autopilot may have removed a dead voter whose replacement has no vote yet.
+    private static boolean hasLivingVoters(LocalAgent agent, int count, List<String> living) {
+        List<String> voters = agent.voters();
+        return voters.size() == count && living.containsAll(voters);
     }
 
     void awaitLog(LocalAgent agent, String text) {

@@ -31,6 +31,8 @@ public final class LocalAgent {
     private static final Pattern MEMBER = Pattern.compile(
             "\\{\"Name\":\"([^\"]*)\",\"Addr\":\"([^\"]*)\",\"Port\":(\\d+),\"Tags\":\\{[^}]*\"role\":\"(\\w+)\"[^}]*},\"Status\":(\\d)");
 
+    private static final Pattern VOTER = Pattern.compile("\"Address\":\"([^\"]+)\"[^}]*\"Voter\":true");
+
     /// By serf's number: <https://pkg.go.dev/github.com/hashicorp/serf/serf#MemberStatus>
     private static final List<String> STATUS = List.of("none", "alive", "leaving", "left", "failed");
 
@@ -124,6 +126,14 @@ public final class LocalAgent {
                 .map(LocalAgent::unquoted)
                 .filter(address -> !address.isEmpty())
                 .sorted()
+                .toList();
+    }
+
+    /// The addresses of the voters in its own raft configuration; none while it doesn't answer.
+    public List<String> voters() {
+        return VOTER.matcher(get("/v1/operator/raft/configuration?stale").orElse(""))
+                .results()
+                .map(voter -> voter.group(1))
                 .toList();
     }
 
