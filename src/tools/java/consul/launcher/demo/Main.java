@@ -300,18 +300,16 @@ public final class Main {
         }
     }
 
-    /// Of the living servers, as the first one sees them; 0 while it doesn't know.
+    /// Of the living servers, as the first one sees them; 0 while it knows no leader.
     private long voters() {
         List<String> living = servers.stream()
                 .map(server -> server.spec().address() + ":8300")
                 .toList();
-        return Pattern.compile("\"Address\":\"([^\"]+)\"[^}]*\"Voter\":true")
-                .matcher(servers.getFirst()
-                        .get("/v1/operator/raft/configuration")
-                        .orElse(""))
-                .results()
-                .filter(voter -> living.contains(voter.group(1)))
-                .count();
+        LocalAgent first = servers.getFirst();
+        if (first.leader().isEmpty()) {
+            return 0;
+        }
+        return first.voters().stream().filter(living::contains).count();
     }
 
     /// Of the oldest server, since the others have no data to recover, and of the one that restores a snapshot.
