@@ -31,9 +31,17 @@ final class ParentDeathWatchdog {
             kill -KILL "$child"
             """;
 
-    /// Sends its own process id to the watchdog `$1`, and becomes the command if the launcher `$2` is still its
-    /// parent. Skips the message and the check if `/proc` shows the process ids of another namespace.
+    /// Sends its own process id to the watchdog `$1`, and becomes the command if the launcher `$2` still lives.
+    /// Skips the message and the checks if `/proc` shows the process ids of another namespace.
+    ///
+    /// A dying process loses its memory, then its pipes, then its children. So only a launcher
+    /// that still has memory shows that the message came before the end of the watchdog's input.
     private static final String REGISTER = """
+            exit_if_dying() {
+              local pages other
+              read -r pages other 2>/dev/null <"/proc/$1/statm" || return
+              [ "$pages" != 0 ] || exit 143
+            }
             exit_if_orphan() {
               local parent other
               read -r other other other parent other </proc/self/stat || return
@@ -41,6 +49,7 @@ final class ParentDeathWatchdog {
             }
             if [ /proc/self -ef /proc/$$ ]; then
               echo $$ 2>/dev/null >"/proc/$1/fd/0"
+              exit_if_dying "$2"
               exit_if_orphan "$2"
             fi
             shift 2

@@ -8,6 +8,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,19 @@ final class ParentDeathWatchdogProcessIT {
     /// Resets the signals, since a build in the background ignores some.
     private static final List<String> COMMAND =
             List.of("env", "--default-signal", "sh", "-c", "echo ready; exec sleep 600");
+
+    /// A launcher in the midst of its death: its first thread has ended, and it is still the parent of the command that
+    /// it is given. It puts its process id in the place of `-1`.
+    private static final String DYING_LAUNCHER = """
+            import ctypes, os, pathlib, subprocess, sys, threading, time
+            def start():
+                while ") Z " not in pathlib.Path("/proc/self/stat").read_text():
+                    time.sleep(0.01)
+                command = [str(os.getpid()) if word == "-1" else word for word in sys.argv[1:]]
+                os._exit(subprocess.call(command))
+            threading.Thread(target=start).start()
+            ctypes.CDLL(None).pthread_exit(None)
+            """;
 
     private ParentDeathWatchdog watchdog;
     private ProcessHandle shell;
@@ -53,6 +67,17 @@ final class ParentDeathWatchdogProcessIT {
                 Command.of(watchdog.guarded(List.of("echo", "ran"), SELF + 1)).run();
 
         assertEquals("", child.exits(143).stdout());
+    }
+
+    /// The kernel closes the watchdog's pipe before it gives the child another parent.
+    @Test
+    void startsNothingForALauncherThatIsDying() {
+        List<String> command = new ArrayList<>(List.of("python3", "-c", DYING_LAUNCHER));
+        command.addAll(watchdog.guarded(List.of("echo", "ran"), -1));
+
+        Running.Finished child = Command.of(command).run();
+
+        assertEquals(new Running.Finished(143, "", ""), child);
     }
 
     @Test
@@ -109,7 +134,8 @@ final class ParentDeathWatchdogProcessIT {
     @Test
     void changesNoDescriptorVariableOrArgumentOfTheCommand() {
         List<String> plain = List.of("sh", "-c", "env | sort; ls /proc/self/fd; echo \"$0 $*\"", "a", "b c", "");
-        Map<String, String> variables = Map.of("PATH", System.getenv("PATH"), "parent", "mine", "other", "mine");
+        Map<String, String> variables =
+                Map.of("PATH", System.getenv("PATH"), "parent", "mine", "other", "mine", "pages", "mine");
 
         assertEquals(
                 Command.of(plain).without("").with(variables).run(),
