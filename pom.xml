@@ -58,6 +58,8 @@
         <it.parallelism>3</it.parallelism>
         <!-- Tests call libc through the foreign function API, as the launcher does. -->
         <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
+        <!-- The optimizing compiler and a concurrent collector would take the cores from the tests and what they start. -->
+        <test.frugal>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.frugal>
         <test.metadata>http://127.0.0.1:1</test.metadata>
         <!-- Where the build is an ECS task, these lead the AWS SDK to its role. -->
         <test.hidden>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI,AWS_CONTAINER_CREDENTIALS_FULL_URI</test.hidden>
@@ -341,7 +343,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${surefire.version}</version>
                 <configuration>
-                    <argLine>${test.jvm} -Djdk.net.hosts.file=src/test/resources/hosts</argLine>
+                    <argLine>${test.jvm} ${test.frugal} -Djdk.net.hosts.file=src/test/resources/hosts</argLine>
                     <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
                     <environmentVariables>
                         <!-- The AWS SDK reads this from the process. Nothing listens there. -->
@@ -495,8 +497,7 @@
                     </execution>
                 </executions>
                 <configuration>
-                    <!-- These tests mostly wait, and what they start needs the cores. -->
-                    <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+                    <argLine>${test.jvm} ${test.frugal}</argLine>
                     <trimStackTrace>false</trimStackTrace>
                     <redirectTestOutputToFile>true</redirectTestOutputToFile>
                     <!-- They wait for processes most of the time, so classes run side by side, the longest first. -->
