@@ -12,7 +12,8 @@ locals {
   agents = toset(["server", "client"])
 
   # Limits, health checks, volumes and timeouts are those of the documented task definitions, of which these are copies.
-  example_tasks      = { for agent in local.agents : agent => jsondecode(file("${path.module}/tasks/${agent}-task.json")) }
+  example_files      = { server = "server-task.json", client = var.standby_client ? "client-standby-task.json" : "client-task.json" }
+  example_tasks      = { for agent, name in local.example_files : agent => jsondecode(file("${path.module}/tasks/${name}")) }
   example_containers = { for agent, task in local.example_tasks : agent => one(task.containerDefinitions) }
 
   command = {
@@ -127,11 +128,11 @@ resource "aws_ecs_task_definition" "agent" {
     secrets     = [for key in local.secrets_of[each.key] : { name = local.secrets[key].variable, valueFrom = local.secret_sources[key] }]
     logConfiguration = {
       logDriver = "awslogs"
-      options = {
+      options = merge(local.example_containers[each.key].logConfiguration.options, {
         awslogs-group         = aws_cloudwatch_log_group.agent[each.key].name
         awslogs-region        = local.region
         awslogs-stream-prefix = each.key
-      }
+      })
     }
   })])
 
@@ -210,5 +211,38 @@ resource "aws_ecs_service" "client" {
   deployment_minimum_healthy_percent = coalesce(var.client_minimum_healthy_percent, local.client_percent)
   tags                               = var.tags
 
+  # The standby's deployment begins only after this one has succeeded.
+  wait_for_steady_state = var.standby_client
+
+  timeouts {
+    create = "30m"
+    update = "60m"
+  }
+
   depends_on = [aws_ecs_service.server]
+}
+
+# A second task on each instance. The two swap roles: whichever holds the data directory runs Consul, and the other waits.
+resource "aws_ecs_service" "standby_client" {
+  count = var.standby_client ? 1 : 0
+
+  name                               = "${var.name}-client-standby"
+  cluster                            = local.client_cluster_arn
+  task_definition                    = aws_ecs_task_definition.agent["client"].arn
+  scheduling_strategy                = "DAEMON"
+  launch_type                        = "EC2"
+  propagate_tags                     = "SERVICE"
+  deployment_minimum_healthy_percent = aws_ecs_service.client.deployment_minimum_healthy_percent
+  tags                               = var.tags
+
+  # A new revision first runs Consul in this deployment, since the first service's new tasks only wait. A bad one fails here.
+  wait_for_steady_state = true
+
+  timeouts {
+    create = "30m"
+    update = "60m"
+  }
+
+  # Also the order of removal: this service is gone before the first gets tasks that can't wait.
+  depends_on = [aws_ecs_service.client]
 }

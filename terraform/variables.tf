@@ -155,6 +155,23 @@ variable "client_minimum_healthy_percent" {
   }
 }
 
+variable "standby_client" {
+  description = "Whether each instance gets [a second client](#a-standby-client), which takes over when the first stops. It doubles the clients' reservation. Needs an image newer than 0.3.0."
+  type        = bool
+  default     = false
+  nullable    = false
+
+  validation {
+    condition     = !(var.standby_client && contains(keys(var.client_environment), "CONSUL_DATA_DIR_WAIT"))
+    error_message = "A standby client waits without an end: remove CONSUL_DATA_DIR_WAIT from client_environment."
+  }
+
+  validation {
+    condition     = !(var.standby_client && strcontains(lower(lookup(var.client_environment, "CONSUL_LAUNCHER_MODE", "")), "exec"))
+    error_message = "A standby client doesn't work in exec mode: remove CONSUL_LAUNCHER_MODE from client_environment."
+  }
+}
+
 variable "server_access" {
   description = "`shared`, or `strict`: [what a client's tokens allow at a server](../docs/acl.md#between-clients-and-servers). Without it `shared`."
   type        = string

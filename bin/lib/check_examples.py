@@ -2,9 +2,9 @@
 pages against botocore's models.
 
 Arguments: the specification, a directory or, with "pages" as the third one, pages in its place. With "commands" it prints,
-as JSON, what each container that runs the launcher is started with, instead of checking. With "documentation" it prints, as
-JSON, what AWS's models say of shapes and members such as ecs.HealthCheck.retries. With "resources" it prints, as JSON, what
-a template creates with the parameters NAME=VALUE that follow.
+as JSON, what each container that runs the launcher is started with, instead of checking; with "containers", all container
+definitions. With "documentation" it prints, as JSON, what AWS's models say of shapes and members such as
+ecs.HealthCheck.retries. With "resources" it prints, as JSON, what a template creates with the parameters NAME=VALUE that follow.
 """
 
 import contextlib
@@ -34,9 +34,34 @@ REQUESTS = {
 }
 TEMPLATES = (".yaml", ".yml")
 # The parameters that turn on all that cluster.yaml leaves off by default.
-SECURE = {"Acl": "deny", "Tls": "all"}
+ALL_ON = {"Acl": "deny", "Tls": "all", "StandbyClient": "on"}
 # Properties that CloudFormation has got since the specification was last published.
-NEWER = {"AWS::AutoScaling::AutoScalingGroup": {"InstanceMaintenancePolicy": {"Type": "Map", "PrimitiveItemType": "Integer"}}}
+NEWER = {
+    "AWS::AutoScaling::AutoScalingGroup": {"InstanceMaintenancePolicy": {"Type": "Map", "PrimitiveItemType": "Integer"}},
+    "AWS::ECS::TaskDefinition.ContainerDefinition": {"RestartPolicy": {"Type": "RestartPolicy"}},
+}
+NEWER_TYPES = {
+    "AWS::ECS::TaskDefinition.RestartPolicy": {
+        "Properties": {
+            "Enabled": {"PrimitiveType": "Boolean"},
+            "IgnoredExitCodes": {"Type": "List", "PrimitiveItemType": "Integer"},
+            "RestartAttemptPeriod": {"PrimitiveType": "Integer"},
+        }
+    }
+}
+# Shapes of ECS's model that Debian 12's botocore lacks.
+NEWER_SHAPES = {
+    "ContainerRestartPolicy": {
+        "type": "structure",
+        "required": ["enabled"],
+        "members": {
+            "enabled": {"shape": "BoxedBoolean"},
+            "ignoredExitCodes": {"shape": "IntegerList"},
+            "restartAttemptPeriod": {"shape": "BoxedInteger"},
+        },
+    },
+    "IntegerList": {"type": "list", "member": {"shape": "BoxedInteger"}},
+}
 # Actions of policies that are no operations of the API.
 NO_OPERATIONS = {"s3": ["ListBucket"]}
 PRIMITIVES = {
@@ -51,6 +76,13 @@ PRIMITIVES = {
 # By the documentation of ecs.HealthCheck and ecs.ContainerDefinition.stopTimeout, whose models have no bounds.
 BOUNDS = {"interval": (5, 300), "timeout": (2, 60), "retries": (1, 10), "startPeriod": (0, 300)}
 LONGEST_STOP_ON_FARGATE = 120
+# The default of ecs.ContainerDefinition.stopTimeout.
+ECS_STOP_TIMEOUT = 30
+# https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_ContainerRestartPolicy.html
+RESTART_PERIOD = (60, 1800)
+# What a client with CONSUL_LEAVE=with-instance keeps of CONSUL_STOP_TIMEOUT for leaving.
+TIME_TO_LEAVE = 10
+STANDBY_WAIT = "3650d"
 # ECS replaces a task that is unhealthy. Without a leader all agents are, and replacing them makes it worse: an election and
 # a quorum recovery must fit in.
 LEADERLESS = 300
@@ -112,6 +144,14 @@ VARIABLES = sources(r"[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+")
 def session():
     """One for all, since it keeps the models that it has read."""
     return botocore.session.get_session()
+
+
+def add_newer_shapes():
+    """Completes the session's model of ECS. What a newer botocore has itself stays."""
+    shapes = session().get_service_data("ecs")["shapes"]
+    for name, shape in NEWER_SHAPES.items():
+        shapes.setdefault(name, shape)
+    shapes["ContainerDefinition"]["members"].setdefault("restartPolicy", {"shape": "ContainerRestartPolicy"})
 
 
 def enums(value, shape, where):
@@ -242,34 +282,36 @@ def choices(parameters):
 
 
 def declared(directory, set_ups=({},)):
-    """Groups of what belongs together: task definitions by family, services, tags that autoscaling groups give instances."""
+    """Groups of what belongs together: task definitions by where they are, services, tags that autoscaling groups give instances."""
     files = files_in(directory)
-    families = {}
+    tasks = {}
     services = []
     for file in files:
         if file.suffix == ".json":
             content = load(file)
             if "containerDefinitions" in content:
-                families[content["family"]] = (file.name, content)
+                tasks[file.name] = content
             elif "taskDefinition" in content:
                 services.append((file.name, content))
-    groups = [(families, services, [])]
+    groups = [(tasks, services, [])]
     for file in files:
         if file.suffix in TEMPLATES:
             content = load(file)
             for parameters, set_up in itertools.product(choices(content.get("Parameters", {})), set_ups):
-                families, services, tags = {}, [], []
+                tasks, services, tags = {}, [], []
                 for name, resource in resources(content, parameters | set_up).items():
                     if "Properties" not in resource:
                         continue
                     properties = as_request(resource["Properties"])
                     if resource["Type"] == "AWS::ECS::TaskDefinition":
-                        families[name] = (f"{file.name}: {name}", properties)
+                        # Services refer to it by its logical name.
+                        tasks[f"{file.name}: {name}"] = properties | {"family": name}
                     elif resource["Type"] == "AWS::ECS::Service":
-                        services.append((f"{file.name}: {name}", properties))
+                        order = {"logicalName": name, "dependsOn": as_list(resource.get("DependsOn", []))}
+                        services.append((f"{file.name}: {name}", properties | order))
                     elif resource["Type"] == "AWS::AutoScaling::AutoScalingGroup":
                         tags += [f"{tag['key']}={tag['value']}" for tag in properties.get("tags", []) if tag["propagateAtLaunch"]]
-                groups.append((families, services, tags))
+                groups.append((tasks, services, tags))
     return groups
 
 
@@ -322,10 +364,10 @@ def membership(container):
     }
 
 
-def one_cluster(families, tags):
+def one_cluster(tasks, tags):
     agents = [
         (f"{where}: {container['name']}", is_server(container), membership(container))
-        for where, definition in families.values()
+        for where, definition in tasks.items()
         for container in definition["containerDefinitions"]
         if is_agent(container)
     ]
@@ -363,24 +405,76 @@ def together(directory):
     """What no model says: that the parts fit each other, and that a deployment can go on and keeps the quorum."""
     files = {file.name: file for file in files_in(directory)}
     role = files.get("execution-role-policy.json")
-    for families, services, tags in declared(directory, ({}, SECURE)):
-        for where, definition in families.values():
+    for tasks, services, tags in declared(directory, ({}, ALL_ON)):
+        for where, definition in tasks.items():
             with checking(where):
                 for container in definition["containerDefinitions"]:
                     one_container(f"{where}: {container['name']}", definition, container)
                     if role and where.endswith(".json"):
                         readable_secrets(where, container, role)
         for where, service in services:
-            # A family may be named by its ARN, and with a revision.
-            family = str(service.get("taskDefinition")).rpartition("/")[2].partition(":")[0]
-            # The task definition of a-service.json is in a-task.json, which a copy may lack.
-            task_is_there = not where.endswith(".json") or where.replace("-service", "-task") in files
-            if family in families:
-                with checking(where):
-                    one_service(where, service, families[family][1])
-            elif task_is_there:
-                mistakes.append(f"{where}: no example has the task definition {family}")
-        one_cluster(families, tags)
+            # The task definition of a-service.json is in a-task.json, which a copy may lack. Two files may have one family.
+            own = where.replace("-service", "-task")
+            of_family = [name for name, definition in tasks.items() if definition["family"] == family(service)]
+            if not of_family:
+                if own in files or not where.endswith(".json"):
+                    mistakes.append(f"{where}: no example has the task definition {family(service)}")
+                continue
+            task = own if own in of_family else of_family[-1]
+            with checking(where):
+                one_service(where, service, tasks[task])
+                if is_standby(service):
+                    standby_task(task, tasks[task])
+                    standby_order(where, service, services)
+        one_cluster(tasks, tags)
+
+
+def family(service):
+    """A service may name it by its ARN, and with a revision."""
+    return str(service.get("taskDefinition")).rpartition("/")[2].partition(":")[0]
+
+
+def is_standby(service):
+    """By the names that the examples give the second service of clients."""
+    return str(service.get("serviceName")).endswith("-client-standby") or service.get("logicalName") == "StandbyClientService"
+
+
+def standby_task(task, definition):
+    """Two tasks of this definition share an instance, and one of them waits."""
+    on_host = [volume["name"] for volume in definition.get("volumes", []) if volume.get("host", {}).get("sourcePath")]
+    for container in filter(is_agent, definition["containerDefinitions"]):
+        where = f"{task}: {container['name']}"
+        environment = variables(container)
+        if seconds(environment.get("CONSUL_DATA_DIR_WAIT", "0")) < seconds(STANDBY_WAIT):
+            mistakes.append(f"{where}: the standby would give up waiting: set CONSUL_DATA_DIR_WAIT to {STANDBY_WAIT}")
+        if "exec" in environment.get("CONSUL_LAUNCHER_MODE", "").lower():
+            mistakes.append(f"{where}: a standby works with a supervised Consul, and not in exec mode")
+        check = " ".join(container.get("healthCheck", {}).get("command", []))
+        if "consul-launcher ready ||" not in check:
+            mistakes.append(f"{where}: the standby is never healthy: check with 'consul-launcher ready || consul-launcher health'")
+        if container.get("portMappings"):
+            mistakes.append(f"{where}: ECS places no second task with the same ports on an instance: remove portMappings")
+        if data_volume(container) not in on_host:
+            mistakes.append(f"{where}: both tasks need a volume with the same sourcePath at /consul/data, where the lock is")
+
+
+def standby_order(where, standby, services):
+    """A bad revision first runs Consul in the standby's deployment, which must be the later one, and stop as early."""
+    percent = standby["deploymentConfiguration"]["minimumHealthyPercent"]
+    for other, first in services:
+        if first is standby or family(first) != family(standby):
+            continue
+        of_first = first["deploymentConfiguration"]["minimumHealthyPercent"]
+        if percent < of_first:
+            mistakes.append(f"{where}: minimumHealthyPercent is {percent}, below the {of_first} of {other}")
+        if "logicalName" in first and first["logicalName"] not in standby["dependsOn"]:
+            mistakes.append(f"{where}: both services would be deployed at once: it needs DependsOn: {first['logicalName']}")
+
+
+def data_volume(container):
+    """The name of the volume at /consul/data, or None."""
+    mounts = container.get("mountPoints", [])
+    return next((mount["sourceVolume"] for mount in mounts if mount["containerPath"] == "/consul/data"), None)
 
 
 def readable_secrets(where, container, role):
@@ -399,6 +493,11 @@ def seconds(duration):
     return sum(float(number) * units[unit] for number, unit in re.findall(r"(\d+(?:\.\d+)?) *(ms|[smhd]?)", duration))
 
 
+def restarts_after_success(container):
+    restart = container.get("restartPolicy", {})
+    return restart.get("enabled") and 0 not in restart.get("ignoredExitCodes", [])
+
+
 def one_container(where, definition, container):
     siblings = {sibling["name"]: sibling for sibling in definition["containerDefinitions"]}
     for needed in container.get("dependsOn", []):
@@ -407,19 +506,25 @@ def one_container(where, definition, container):
             mistakes.append(f"{where}: there is no container {needed['containerName']} to depend on")
         elif needed["condition"] in ("SUCCESS", "COMPLETE") and sibling.get("essential", True):
             mistakes.append(f"{where}: {needed['containerName']} is to end, and must not be essential")
+        elif needed["condition"] in ("SUCCESS", "COMPLETE") and restarts_after_success(sibling):
+            mistakes.append(f"{where}: {needed['containerName']} is to end, and its restartPolicy must have 0 in ignoredExitCodes")
         elif needed["condition"] == "HEALTHY" and "healthCheck" not in sibling:
             mistakes.append(f"{where}: {needed['containerName']} has no health check to wait for")
     volumes = {volume["name"] for volume in definition.get("volumes", [])}
     for mount in container.get("mountPoints", []):
         if mount["sourceVolume"] not in volumes:
             mistakes.append(f"{where}: there is no volume {mount['sourceVolume']}")
-    stop = container.get("stopTimeout", 30)
+    stop = container.get("stopTimeout", ECS_STOP_TIMEOUT)
     if "FARGATE" in definition.get("requiresCompatibilities", []) and stop > LONGEST_STOP_ON_FARGATE:
         mistakes.append(f"{where}: stopTimeout is {stop}, above Fargate's limit of {LONGEST_STOP_ON_FARGATE}")
     check = container.get("healthCheck", {})
     for name, (least, most) in BOUNDS.items():
         if name in check and not least <= check[name] <= most:
             mistakes.append(f"{where}: healthCheck.{name} is {check[name]}, not from {least} to {most}")
+    least, most = RESTART_PERIOD
+    period = container.get("restartPolicy", {}).get("restartAttemptPeriod", least)
+    if not least <= period <= most:
+        mistakes.append(f"{where}: restartPolicy.restartAttemptPeriod is {period}, not from {least} to {most}")
     if "consul-launcher" in str(container["image"]):
         names = [*variables(container), *(secret["name"] for secret in container.get("secrets", []))]
         for name in names:
@@ -436,10 +541,18 @@ def one_container(where, definition, container):
     own = environment.get("CONSUL_STOP_TIMEOUT", DEFAULT_STOP_TIMEOUT)
     if seconds(own) >= stop:
         mistakes.append(f"{where}: CONSUL_STOP_TIMEOUT {own} is not below stopTimeout {stop}")
+    # In awsvpc mode a client belongs to one task, and ends with it.
+    is_sidecar = definition.get("networkMode") == "awsvpc" and not is_server(container)
+    serving = max(0, seconds(own) - TIME_TO_LEAVE)
+    if environment.get("CONSUL_LEAVE") == "with-instance" and not is_sidecar and serving < ECS_STOP_TIMEOUT:
+        mistakes.append(
+            f"{where}: with-instance serves for {serving:g} s, and applications get {ECS_STOP_TIMEOUT} s to stop:"
+            " raise CONSUL_STOP_TIMEOUT and stopTimeout"
+        )
     patience = check.get("interval", 30) * check.get("retries", 3)
     if check and patience < LEADERLESS:
         mistakes.append(f"{where}: ECS would replace this agent after {patience} s without a leader, all of them at once")
-    if "/consul/data" not in [mount["containerPath"] for mount in container.get("mountPoints", [])]:
+    if data_volume(container) is None and not is_sidecar:
         mistakes.append(f"{where}: nothing keeps /consul/data")
     if "TAG_KEY" in environment and not definition.get("taskRoleArn"):
         mistakes.append(f"{where}: without a task role nobody is found by tag")
@@ -510,9 +623,9 @@ def flags(shape):
     return names
 
 
-def container(file, described):
+def container(described):
     return {
-        "file": file,
+        "file": described["file"],
         "image": described["image"],
         "entryPoint": described.get("entryPoint", []),
         "command": described.get("command", []),
@@ -522,12 +635,18 @@ def container(file, described):
     }
 
 
+def containers(directory):
+    """Each container definition, with the name of its file."""
+    return [
+        {"file": where} | described
+        for tasks, _, _ in declared(directory)
+        for where, definition in tasks.items()
+        for described in definition["containerDefinitions"]
+    ]
+
+
 def commands(directory):
-    containers = []
-    for families, _, _ in declared(directory):
-        for where, definition in families.values():
-            containers += [container(where, described) for described in definition["containerDefinitions"]]
-    print(json.dumps([each for each in containers if "consul-launcher" in str(each["image"])]))
+    print(json.dumps([container(each) for each in containers(directory) if "consul-launcher" in str(each["image"])]))
 
 
 def documentation(names):
@@ -556,6 +675,8 @@ def one_file(specification, file):
 
 def examples(specification, directory):
     specification = json.loads(Path(specification).read_text())
+    specification["PropertyTypes"] |= NEWER_TYPES
+    add_newer_shapes()
     # Policies of Consul's own are checked by a test with a real one.
     files = [file for file in files_in(directory) if file.suffix not in (".md", ".hcl")]
     if not files:
@@ -577,6 +698,9 @@ def examples(specification, directory):
 def main(specification, directory, mode="check", *more):
     if mode == "commands":
         commands(directory)
+        return
+    if mode == "containers":
+        print(json.dumps(containers(directory)))
         return
     if mode == "resources":
         print(json.dumps(resources(load(Path(directory)), dict(pair.split("=", 1) for pair in more))))

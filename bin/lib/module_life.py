@@ -118,6 +118,7 @@ class Life:
             self.an_instance_resolves_services_and_other_names,
             self.clients_get_no_image_that_fails_on_the_servers,
             self.the_former_task_definition_stays,
+            self.a_standby_client_comes_after_the_first_and_goes_before_it,
             self.tokens_and_the_gossip_key_rotate,
             self.another_datacenter_or_name_is_refused,
             self.another_timeout_of_a_hook_replaces_nothing,
@@ -159,7 +160,7 @@ class Life:
         if "existing_bucket" in (WORK / "tried/terraform/variables.tf").read_text():
             self.new.inputs["existing_bucket"] = {"name": self.bucket}
         self.new.use("tried")
-        self.require_failed_deployment()
+        self.require_failed_deployment("new-server")
 
     def a_second_apply_works_and_leaves_nothing_to_plan(self) -> None:
         self.new.apply()
@@ -191,7 +192,7 @@ class Life:
 
     def clients_get_no_image_that_fails_on_the_servers(self) -> None:
         before = self.container("new-client")["image"]
-        self.require_failed_deployment(image="registry.example/consul:mistyped")
+        self.require_failed_deployment("new-server", image="registry.example/consul:mistyped")
         require(self.container("new-client")["image"] == before, "the clients have it")
 
     def the_former_task_definition_stays(self) -> None:
@@ -199,6 +200,25 @@ class Life:
         self.new.apply(image="registry.example/consul:2")
         require(self.container("new-client")["image"].endswith(":2"), "the clients lack the new image")
         require(former in aws("ecs").list_task_definitions(status="ACTIVE")["taskDefinitionArns"], "it is gone")
+
+    def a_standby_client_comes_after_the_first_and_goes_before_it(self) -> None:
+        require("standby_client" in (WORK / "tried/terraform/variables.tf").read_text(), "the module has no standby")
+        first, second = "new-client", "new-client-standby"
+        self.require_failed_deployment(first, standby_client=True)
+        require(second not in self.ecs.by_name, "it is created beside a failed deployment")
+        self.new.apply(standby_client=True)
+        before = self.container(second)
+        require(before == self.container(first), "the services have different tasks")
+
+        self.require_failed_deployment(first, image="registry.example/consul:mistyped")
+        require(self.container(second) == before, "it gets an image that has failed in the first service")
+        self.new.apply()
+
+        self.ecs.changes.clear()
+        self.new.apply(standby_client=False)
+        # The provider updates a service before it deletes it.
+        changes = [change for change in self.ecs.changes if change != ("UpdateService", second)]
+        require(changes == [("DeleteService", second), ("UpdateService", first)], f"turning it off does {changes}")
 
     def tokens_and_the_gossip_key_rotate(self) -> None:
         rotation = {"gossip_key": 2, "management_token": 2, "agent_token": 2, "default_token": 2}
@@ -239,10 +259,10 @@ class Life:
         self.new.succeeds("destroy")
         require(self.has_snapshots(), "the snapshots are gone")
 
-    def require_failed_deployment(self, **changes: object) -> None:
-        self.ecs.fails = True
+    def require_failed_deployment(self, service: str, **changes: object) -> None:
+        self.ecs.failing.add(service)
         result = self.new.run("apply", **changes)
-        self.ecs.fails = False
+        self.ecs.failing.clear()
         require("circuit breaker" in result.stderr, f"apply exits with {result.returncode}: {result.stderr}")
 
     def require_rotation(self, variables: set[str], **changes: object) -> None:

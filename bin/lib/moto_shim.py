@@ -24,10 +24,12 @@ POLICY = "InstanceMaintenancePolicy"
 
 
 class Services:
-    """ECS's services, of which moto forgets most. A deployment ends at once, as `fails` says."""
+    """ECS's services, of which moto forgets most. A deployment ends at once, and fails for the names in `failing`."""
 
     def __init__(self) -> None:
-        self.fails = False
+        self.failing: set[str] = set()
+        # Each action that has changed a service, with that service's name.
+        self.changes: list[tuple[str, str]] = []
         self.running_servers = 0
         self.by_name: dict[str, Json] = {}
         self.deployments: dict[str, Json] = {}
@@ -42,7 +44,12 @@ class Services:
             "ListServiceDeployments": self._list_deployments,
             "DescribeServiceDeployments": self._describe_deployments,
         }
-        return actions[action](request) if action in actions else None
+        if action not in actions:
+            return None
+        answer = actions[action](request)
+        if "service" in answer:
+            self.changes.append((action, answer["service"]["serviceName"]))
+        return answer
 
     def _create(self, request: Json) -> Json:
         name = request["serviceName"]
@@ -58,11 +65,12 @@ class Services:
 
     def _update(self, request: Json) -> Json:
         service = self._named(request["service"])
+        fails = service["serviceName"] in self.failing
         configuration = service["deploymentConfiguration"] | request.get("deploymentConfiguration", {})
         service.update(request, deploymentConfiguration=configuration)
-        service["runningCount"] = 0 if self.fails else service["desiredCount"]
+        service["runningCount"] = 0 if fails else service["desiredCount"]
         number = str(len(self.deployments))
-        state = "FAILED" if self.fails else "COMPLETED"
+        state = "FAILED" if fails else "COMPLETED"
         service["deployments"] = [
             {"id": f"ecs-svc/{number}", "status": "PRIMARY", "rolloutState": state, "createdAt": time.time()}
         ]
@@ -71,8 +79,8 @@ class Services:
             "serviceDeploymentArn": arn,
             "serviceArn": service["serviceArn"],
             "targetServiceRevisionArn": f"{service['serviceArn'].replace(':service/', ':service-revision/')}/{number}",
-            "status": "STOPPED" if self.fails else "SUCCESSFUL",
-            "statusReason": "the circuit breaker has tripped" if self.fails else "",
+            "status": "STOPPED" if fails else "SUCCESSFUL",
+            "statusReason": "the circuit breaker has tripped" if fails else "",
         }
         return {"service": service}
 

@@ -32,6 +32,11 @@ Parameters:
     MaxValue: 99
     Default: 50
     Description: The share of clients that stays in a deployment. Take 90 from 10 instances on, 75 from 4, 50 from 2, and 0 for one
+  StandbyClient:
+    Type: String
+    AllowedValues: ["off", "task-only", "on"]
+    Default: "off"
+    Description: A second client on each instance, which takes over when the first stops. A running stack takes task-only between off and on, both ways. Needs an image newer than 0.3.0
   QuorumRecovery:
     Type: String
     AllowedValues: ["advise", "auto", "off"]
@@ -91,6 +96,9 @@ Mappings:
 Conditions:
   KeepsSnapshots: {"Fn::Equals": [{Ref: Snapshots}, "on"]}
   RecoversByItself: {"Fn::Equals": [{Ref: QuorumRecovery}, auto]}
+  HasStandbyClient: {"Fn::Equals": [{Ref: StandbyClient}, "on"]}
+  # CloudFormation deletes the second service only after it has deployed the first, so the task outlasts it by one update.
+  HasStandbyTask: {"Fn::Not": [{"Fn::Equals": [{Ref: StandbyClient}, "off"]}]}
   HasAlarms: {"Fn::Not": [{"Fn::Equals": [{Ref: AlarmTopic}, ""]}]}
   HasAcl: {"Fn::Not": [{"Fn::Equals": [{Ref: Acl}, "off"]}]}
   ServersHaveTls: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
@@ -391,6 +399,7 @@ Resources:
             - {Name: TAG_KEY, Value: consul-cluster}
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
             - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
+            - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 100s}
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}
@@ -421,6 +430,7 @@ Resources:
           Ulimits:
             - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
           StopTimeout: 120
+          RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
           # An image before 0.3.0 lacks `health`, and exits with 64.
           HealthCheck:
             Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
@@ -434,6 +444,7 @@ Resources:
               awslogs-group: {Ref: Logs}
               awslogs-region: {Ref: "AWS::Region"}
               awslogs-stream-prefix: server
+              mode: non-blocking
 
   # Doesn't depend on the group, whose instances are in service only once the servers run.
   ServerService:
@@ -474,8 +485,11 @@ Resources:
             - {Name: TAG_KEY, Value: consul-cluster}
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
             - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
-            - {Name: CONSUL_LEAVE, Value: never}
+            - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
+            - {Name: CONSUL_LEAVE, Value: with-instance}
             - {Name: CONSUL_RECONNECT_TIMEOUT, Value: 15m}
+            - {Name: CONSUL_STOP_TIMEOUT, Value: 50s}
+            - "Fn::If": [HasStandbyTask, {Name: CONSUL_DATA_DIR_WAIT, Value: 3650d}, {Ref: "AWS::NoValue"}]
             - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
@@ -486,9 +500,17 @@ Resources:
             - {SourceVolume: data, ContainerPath: /consul/data}
           Ulimits:
             - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
-          StopTimeout: 30
+          # At a scale-in the client outlasts its applications, which get 30 s by default.
+          StopTimeout: 60
+          RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
+          # A task that waits has no agent of its own, and passes while the other task's agent is ready.
           HealthCheck:
-            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
+            Command:
+              - CMD-SHELL
+              - "Fn::If":
+                  - HasStandbyTask
+                  - "consul-launcher ready || consul-launcher health"
+                  - "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"
             Interval: 30
             Timeout: 25
             Retries: 10
@@ -499,6 +521,7 @@ Resources:
               awslogs-group: {Ref: Logs}
               awslogs-region: {Ref: "AWS::Region"}
               awslogs-stream-prefix: client
+              mode: non-blocking
 
   ClientService:
     Type: AWS::ECS::Service
@@ -509,6 +532,20 @@ Resources:
       SchedulingStrategy: DAEMON
       LaunchType: EC2
       # A daemon has one place on its instance, so the old task must go before the new one comes.
+      DeploymentConfiguration: {MinimumHealthyPercent: {Ref: ClientMinimumHealthyPercent}, MaximumPercent: 100}
+      PlacementConstraints:
+        - {Type: memberOf, Expression: "attribute:consul not_exists"}
+
+  # Deployed only once the first is steady, so that the two tasks of an instance are never replaced at the same time.
+  StandbyClientService:
+    Type: AWS::ECS::Service
+    Condition: HasStandbyClient
+    DependsOn: ClientService
+    Properties:
+      Cluster: {Ref: Cluster}
+      TaskDefinition: {Ref: ClientTask}
+      SchedulingStrategy: DAEMON
+      LaunchType: EC2
       DeploymentConfiguration: {MinimumHealthyPercent: {Ref: ClientMinimumHealthyPercent}, MaximumPercent: 100}
       PlacementConstraints:
         - {Type: memberOf, Expression: "attribute:consul not_exists"}

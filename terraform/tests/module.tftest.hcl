@@ -87,6 +87,82 @@ run "a_small_fleet_can_deploy" {
   }
 }
 
+run "there_is_no_standby_client_by_default" {
+  command = plan
+
+  assert {
+    condition     = length(aws_ecs_service.standby_client) == 0 && !aws_ecs_service.client.wait_for_steady_state
+    error_message = "A second reservation, and waiting for the clients, must be asked for."
+  }
+
+  assert {
+    condition     = !can(local.environment.client.CONSUL_DATA_DIR_WAIT)
+    error_message = "A single client must not wait for years."
+  }
+
+  assert {
+    condition = alltrue([
+      for task in aws_ecs_task_definition.agent : jsondecode(task.container_definitions)[0].logConfiguration.options.mode == "non-blocking"
+    ])
+    error_message = "No agent must wait for CloudWatch Logs."
+  }
+}
+
+run "a_standby_client_is_deployed_like_the_first" {
+  variables {
+    standby_client                 = true
+    client_minimum_healthy_percent = 75
+  }
+
+  assert {
+    condition = alltrue([
+      for service in [aws_ecs_service.client, aws_ecs_service.standby_client[0]] :
+      service.task_definition == aws_ecs_task_definition.agent["client"].arn && service.scheduling_strategy == "DAEMON"
+    ])
+    error_message = "Both services must run the clients' task on each instance."
+  }
+
+  assert {
+    condition = alltrue([
+      for service in [aws_ecs_service.client, aws_ecs_service.standby_client[0]] :
+      service.wait_for_steady_state && service.deployment_minimum_healthy_percent == 75
+    ])
+    error_message = "Each deployment must keep the same share, and end before the next begins."
+  }
+
+  assert {
+    condition     = local.environment.client.CONSUL_DATA_DIR_WAIT == "3650d"
+    error_message = "The second task must wait for the data directory."
+  }
+
+  assert {
+    condition     = startswith(jsondecode(aws_ecs_task_definition.agent["client"].container_definitions)[0].healthCheck.command[1], "consul-launcher ready ||")
+    error_message = "The waiting task must be healthy."
+  }
+}
+
+run "a_standby_client_that_cannot_wait_is_refused" {
+  command = plan
+
+  variables {
+    standby_client     = true
+    client_environment = { CONSUL_DATA_DIR_WAIT = "10m" }
+  }
+
+  expect_failures = [var.standby_client]
+}
+
+run "a_standby_client_in_exec_mode_is_refused" {
+  command = plan
+
+  variables {
+    standby_client     = true
+    client_environment = { CONSUL_LAUNCHER_MODE = "exec" }
+  }
+
+  expect_failures = [var.standby_client]
+}
+
 run "automatic_recovery_outlasts_the_termination_hook" {
   command = plan
 

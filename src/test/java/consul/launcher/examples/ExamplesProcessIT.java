@@ -50,7 +50,7 @@ final class ExamplesProcessIT {
             cluster.yaml | MinSize: | MinimumSize: | MinimumSize
             cluster.yaml | AWS::ECS::Service | AWS::ECS::Services | AWS::ECS::Services
             cluster.yaml | MaxSize: {Ref: Servers} | MaxSize: {Ref: Server} | nothing called Server
-            cluster.yaml | StopTimeout: 30 | StopTimeout: soon | StopTimeout
+            cluster.yaml | StopTimeout: 60 | StopTimeout: soon | StopTimeout
             server-service.json | "minimumHealthyPercent": 66 | "minimumHealthyPercent": 67 | of 3 tasks 3 must stay
             server-service.json | "minimumHealthyPercent": 66 | "minimumHealthyPercent": 33 | stops 2 of 3 servers at once
             server-service.json | "desiredCount": 3 | "desiredCount": 5 | BOOTSTRAP_EXPECT is 3
@@ -93,6 +93,22 @@ final class ExamplesProcessIT {
             server-service-awsvpc.json | "rollback": false | "rollback": true | puts an older Consul onto
             cluster.yaml | Rollback: false | Rollback: true | puts an older Consul onto
             cluster.yaml | DeploymentCircuitBreaker: {Enable: true, Rollback: false} | Alarms: {AlarmNames: [a], Enable: true, Rollback: true} | alarms.rollback puts an older Consul onto
+            client-task.json | "restartAttemptPeriod": 60 | "restartAttemptPeriod": 59 | is 59, not from 60 to 1800
+            cluster.yaml | RestartAttemptPeriod: 60 | RestartAttemptPeriod: 1801 | is 1801, not from 60 to 1800
+            server-task.json | {"enabled": true, "restart | {"restart | Missing required parameter
+            cluster.yaml | RestartAttemptPeriod: | RestartPeriod: | RestartPolicy has no property RestartPeriod
+            application-task.json | "essential": false | "essential": false, "restartPolicy": {"enabled": true} | is to end, and its restartPolicy
+            client-task.json | "50s" | "25s" | with-instance serves for 15 s
+            client-task.json | /consul/data | /consul/date | nothing keeps /consul/data
+            server-task-awsvpc.json | /consul/data | /consul/date | nothing keeps /consul/data
+            client-standby-task.json | "3650d" | "10m" | set CONSUL_DATA_DIR_WAIT to 3650d
+            client-standby-task.json | consul-launcher ready | false | never healthy
+            client-standby-task.json | "CONSUL_RECONNECT_TIMEOUT", "value": "15m" | "CONSUL_LAUNCHER_MODE", "value": "exec" | not in exec mode
+            client-standby-task.json | "cpu": 128 | "portMappings": [{"containerPort": 8500}] | remove portMappings
+            client-standby-task.json | {"name": "data", "host": {"sourcePath": "/var/lib/consul"}} | {"name": "data"} | the same sourcePath
+            client-standby-service.json | "minimumHealthyPercent": 50 | "minimumHealthyPercent": 25 | minimumHealthyPercent is 25, below the 50 of
+            cluster.yaml | DependsOn: ClientService | DependsOn: ServerService | needs DependsOn: ClientService
+            cluster.yaml | Value: 3650d | Value: 1h | set CONSUL_DATA_DIR_WAIT to 3650d
             """;
 
     @Test
@@ -137,6 +153,17 @@ final class ExamplesProcessIT {
                 "\"maximumPercent\": 100, \"deploymentCircuitBreaker\": {\"enable\": true, \"rollback\": true}");
 
         check(copies, "check").exits(0);
+    }
+
+    /// A sidecar's node ends with its task.
+    @Test
+    void allowsAClientWithoutAVolumeInAwsvpcMode() throws IOException {
+        Files.writeString(directory.resolve("a-task-awsvpc.json"), """
+                {"family": "a", "networkMode": "awsvpc", "containerDefinitions": [
+                  {"name": "consul", "image": "consul-launcher", "command": ["agent"]}]}
+                """);
+
+        check(directory, "check").exits(0);
     }
 
     @Test
@@ -222,9 +249,10 @@ final class ExamplesProcessIT {
         }
         assertEquals(List.of(), entryPoint, "another entry point than the image's");
         assertTrue(planned(container).contains("  -retry-join "));
-        assertEquals(
-                List.of("CMD-SHELL", "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"),
-                words(container.get("healthCheck")));
+        String check = environment.containsKey("CONSUL_DATA_DIR_WAIT")
+                ? "consul-launcher ready || consul-launcher health"
+                : "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }";
+        assertEquals(List.of("CMD-SHELL", check), words(container.get("healthCheck")));
     }
 
     /// What `plan` prints for a container, after it has succeeded.

@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What cluster.yaml creates for the values of its parameters `Acl` and `Tls`.
+/// What cluster.yaml creates for the values of its parameters `Acl`, `Tls` and `StandbyClient`.
 final class SecureTemplateProcessIT {
 
     private static final String TEMPLATE = "docs/examples/cluster.yaml";
+    private static final List<String> CONTAINER_SETTINGS =
+            List.of("Environment", "HealthCheck", "LogConfiguration", "RestartPolicy", "StopTimeout");
 
     @Test
     void replacesNoInstanceOfAnExistingStack() {
@@ -30,7 +32,7 @@ final class SecureTemplateProcessIT {
     /// A change of these is an ordinary deployment, or touches nothing that runs.
     private static JsonNode withoutHarmlessSettings(JsonNode stack) {
         for (JsonNode containers : stack.findValues("ContainerDefinitions")) {
-            containers.forEach(container -> ((ObjectNode) container).remove(List.of("Environment", "HealthCheck")));
+            containers.forEach(container -> ((ObjectNode) container).remove(CONTAINER_SETTINGS));
         }
         stack.withObject("/ServerGroup/Properties").remove("InstanceMaintenancePolicy");
         stack.withObject("/ServerTask").remove("UpdateReplacePolicy");
@@ -44,6 +46,16 @@ final class SecureTemplateProcessIT {
 
         assertEquals(100, policy.path("MaxHealthyPercentage").asInt());
         assertEquals(66, policy.path("MinHealthyPercentage").asInt());
+    }
+
+    /// CloudFormation deletes a service only after it has updated the other, whose new tasks must still be able to wait.
+    @Test
+    void addsAndRemovesTheStandbyServiceWithoutAnotherChange() {
+        ObjectNode with = (ObjectNode) resources(TEMPLATE, "StandbyClient=on");
+        JsonNode standby = with.remove("StandbyClientService");
+
+        assertEquals(with.at("/ClientService/Properties"), standby.get("Properties"));
+        assertEquals(resources(TEMPLATE, "StandbyClient=task-only"), with);
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ModuleTasksTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"server-task.json", "client-task.json"})
+    @ValueSource(strings = {"server-task.json", "client-task.json", "client-standby-task.json"})
     void areThoseOfTheDocs(String name) throws IOException {
         assertEquals(
                 Files.readString(Path.of("docs/examples", name)),
