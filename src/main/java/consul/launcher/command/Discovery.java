@@ -14,13 +14,15 @@ import java.util.TreeMap;
 ///
 /// @param implied the launcher's variables as Consul's own settings imply them: a cluster from
 ///     before the launcher has its tag in `-retry-join` and its size in `-bootstrap-expect`
+/// @param names the host names and addresses that Consul is told to join
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
-public record Discovery(Map<String, String> implied, boolean searchesByTag, boolean hasOwnPace, boolean guardsApi) {
+public record Discovery(
+        Map<String, String> implied, List<String> names, boolean searchesByTag, boolean hasOwnPace, boolean guardsApi) {
 
     /// Of a command that joins nothing.
-    public static final Discovery NONE = new Discovery(Map.of(), false, false, false);
+    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false);
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
@@ -50,7 +52,16 @@ public record Discovery(Map<String, String> implied, boolean searchesByTag, bool
         boolean guardsApi = isOn(explicit, "acl.enabled")
                 || isOn(explicit, "auto_encrypt.tls")
                 || isOn(explicit, "auto_config.enabled");
-        return new Discovery(implied, searchesByTag, hasOwnPace, guardsApi);
+        List<String> names = entries(explicit, agent.variables()).stream()
+                .map(Setting::value)
+                .filter(Discovery::isName)
+                .toList();
+        return new Discovery(implied, names, searchesByTag, hasOwnPace, guardsApi);
+    }
+
+    /// Not a cloud's search, nor a template: Consul resolves those only for its own retry-join.
+    private static boolean isName(String entry) {
+        return entry.matches("[\\w.:\\[\\]-]++");
     }
 
     private static boolean isOn(ExplicitSettings explicit, String key) {

@@ -34,6 +34,11 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
         if (discovery.searchesByTag() && !discovery.hasOwnPace()) {
             duties.add(Duty.FIRST_JOIN);
         }
+        if (role == AgentRole.CLIENT
+                && !duties.contains(Duty.REJOIN)
+                && !discovery.names().isEmpty()) {
+            duties.add(Duty.REJOIN_BY_NAME);
+        }
         if (role == AgentRole.SERVER && settings.security().hasManagementToken()) {
             duties.add(Duty.TOKENS);
         }
@@ -44,7 +49,7 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
 
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {
         return switch (duty) {
-            case TOKENS -> true;
+            case TOKENS, REJOIN_BY_NAME -> true;
             case SNAPSHOT -> failSafe.allowsSnapshots();
             case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
             case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();

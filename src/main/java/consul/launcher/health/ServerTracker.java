@@ -76,7 +76,7 @@ final class ServerTracker {
 
     private boolean isNeeded(AgentStatus status) {
         if (!status.hasLeader()) {
-            return profile.has(Duty.FIRST_JOIN) || profile.has(Duty.REJOIN);
+            return profile.has(Duty.FIRST_JOIN) || profile.has(Duty.REJOIN) || profile.has(Duty.REJOIN_BY_NAME);
         }
         boolean mayBeAlone = profile.isServer() && profile.has(Duty.REJOIN) && profile.expectedServers() > 1;
         return mayBeAlone || learnsInstances();

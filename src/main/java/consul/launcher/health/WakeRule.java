@@ -55,7 +55,7 @@ public record WakeRule(AgentProfile agent, Health health) {
             case FIND_SERVERS -> Optional.empty();
             case TAG_CHECK -> agent.isServer() ? tagCheckOfServer() : tagCheckOfClient();
             case FIRST_JOIN -> firstJoin();
-            case REJOIN -> rejoin();
+            case REJOIN, REJOIN_BY_NAME -> rejoin();
             case TOKENS -> tokens();
             case QUORUM -> health.hasLeader() ? survey() : outage();
             case SNAPSHOT -> when(health.leader().state() == Leader.SELF, Cause.LEADING, health.leader());
@@ -72,7 +72,7 @@ public record WakeRule(AgentProfile agent, Health health) {
             case TERMINATION_HOOK, SNAPSHOT -> true;
             case QUORUM -> !health.hasLeader() || health.hasReport();
             case REJOIN -> agent.isServer();
-            case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, TOKENS, LAUNCH_HOOK -> false;
+            case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN_BY_NAME, TOKENS, LAUNCH_HOOK -> false;
         };
     }
 

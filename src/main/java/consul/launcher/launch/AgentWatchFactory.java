@@ -123,6 +123,9 @@ final class AgentWatchFactory {
         String address = location.isFixed() ? location.current().toString() : "";
         variables.put(Variables.CONSUL_HTTP_ADDR.name(), address);
         variables.put(Variables.CONSUL_DATA_DIR.name(), data.toString());
+        variables.put(
+                Variables.CONSUL_RETRY_JOIN.name(),
+                String.join(" ", plan.discovery().names()));
         Message.Assignment assignment = new Message.Assignment(
                 variables,
                 identity.instanceId().orElse(""),

@@ -17,6 +17,7 @@ import consul.launcher.operator.hooks.HookTask;
 import consul.launcher.operator.join.DiagnosedSearch;
 import consul.launcher.operator.join.FindServersTask;
 import consul.launcher.operator.join.FirstJoinTask;
+import consul.launcher.operator.join.RejoinByNameTask;
 import consul.launcher.operator.join.RejoinTask;
 import consul.launcher.operator.join.ServerJoiner;
 import consul.launcher.operator.join.TagCheckTask;
@@ -73,6 +74,7 @@ final class TaskFactory {
             case TAG_CHECK -> new TagCheckTask(searcher());
             case FIRST_JOIN -> new FirstJoinTask(joiner(), Math::random);
             case REJOIN -> new RejoinTask(joiner(), Math::random);
+            case REJOIN_BY_NAME -> new RejoinByNameTask(agent, settings.agent().retryJoin(), Math::random);
             case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
             case TERMINATION_HOOK -> hook(settings.hooks().termination().orElseThrow());
             case TOKENS -> new TokenTask(agent, log);

@@ -11,6 +11,8 @@ public enum Duty {
     TAG_CHECK(Duration.ofMinutes(3)),
     FIRST_JOIN(Duration.ofMinutes(3)),
     REJOIN(Duration.ofMinutes(3)),
+    /// For a client without a tag.
+    REJOIN_BY_NAME(Duration.ofMinutes(3)),
     LAUNCH_HOOK(Duration.ofMinutes(2)),
     TERMINATION_HOOK(Duration.ofMinutes(2)),
     /// Creates the agent's and the default ACL token.

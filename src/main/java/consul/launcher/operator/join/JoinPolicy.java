@@ -4,6 +4,9 @@ import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.task.Decision;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,14 +15,16 @@ import java.util.Set;
 final class JoinPolicy {
 
     /// One living server is enough, since gossip does the rest. Some of those listed may be shutting down.
-    private static final int MAX_JOINS = 5;
+    static final int MAX_JOINS = 5;
 
     private JoinPolicy() {}
 
     /// Picks running instances that gossip knows as alive neither by address nor by name. EC2 shows an instance's
     /// first address, which may not be the one that its agent advertises.
+    ///
+    /// @param round counts the attempts. Each begins with another instance, since one that hangs can use a round up
     static Decision<List<Ec2Instance>> decide(
-            String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged) {
+            String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
         Set<String> known = new HashSet<>();
         known.add(instanceId);
         known.add(Member.host(self.address()));
@@ -29,14 +34,14 @@ final class JoinPolicy {
                 known.add(member.address());
             }
         }
-        List<Ec2Instance> unknown = tagged.stream()
-                .filter(instance -> isWorthJoining(instance, known))
-                .limit(MAX_JOINS)
-                .toList();
+        List<Ec2Instance> unknown = new ArrayList<>(tagged);
+        unknown.removeIf(instance -> !isWorthJoining(instance, known));
         if (unknown.isEmpty()) {
             return new Decision.Nothing<>("gossip knows every running instance with the tag");
         }
-        return new Decision.Do<>(unknown);
+        unknown.sort(Comparator.comparing(Ec2Instance::id));
+        Collections.rotate(unknown, -round);
+        return new Decision.Do<>(unknown.stream().limit(MAX_JOINS).toList());
     }
 
     private static boolean isWorthJoining(Ec2Instance instance, Set<String> known) {

@@ -16,13 +16,17 @@ public record RejoinTask(ServerJoiner joiner, DoubleSupplier chance) implements 
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
 
-    /// A fleet that has lost its servers must not be throttled by EC2.
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    /// With a round that waits for one instance, the search is repeated once a minute. Each is a request to EC2.
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(45);
 
     @Override
     public Next run(Step step) {
         String why = step.need().cause() == Need.Cause.ALONE ? "no other server in sight" : "no leader";
         joiner.join(why, joiner.observer()::lookAtInstances, step);
+        return nextRound(step, chance);
+    }
+
+    static Next nextRound(Step step, DoubleSupplier chance) {
         Duration pause =
                 Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, step.call().earlierCalls());
         return new Next.After(withJitter(pause, chance.getAsDouble()));

@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 /// @param opener makes the client for another agent at an address
 public record ServerJoiner(Observer observer, ConsulClient agent, Function<String, ConsulClient> opener) {
 
-    /// No further join is begun after this time.
-    private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(8);
+    /// No further join is begun after this time. An instance that hangs takes 10 s.
+    private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(15);
 
     /// @param why begins each line of the log
     /// @param tagged is asked only if the agent answers
@@ -45,7 +45,8 @@ public record ServerJoiner(Observer observer, ConsulClient agent, Function<Strin
             // DiagnosedSearch has reported why.
             return;
         }
-        Decision<List<Ec2Instance>> decision = JoinPolicy.decide(observer.instanceId(), self, members, found.all());
+        Decision<List<Ec2Instance>> decision = JoinPolicy.decide(
+                observer.instanceId(), self, members, found.all(), step.call().earlierCalls());
         if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
             step.info(why + ": " + joinEach(unknown, self));
         }

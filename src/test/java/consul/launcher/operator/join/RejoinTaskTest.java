@@ -1,6 +1,7 @@
 package consul.launcher.operator.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.ConsulAgents;
@@ -27,10 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RejoinTaskTest {
 
@@ -42,7 +45,12 @@ final class RejoinTaskTest {
 
     private final RecordedLog log = new RecordedLog();
     private final ConsulClient agent = own.open();
-    private Instant now = Instant.EPOCH;
+    private volatile Instant now = Instant.EPOCH;
+    private List<Ec2Instance> instances = List.of(
+            instance("i-00000001", "10.0.0.1", Ec2Instance.State.RUNNING),
+            instance("i-00000002", "10.0.0.2", Ec2Instance.State.RUNNING),
+            instance("i-00000003", "10.0.0.3", Ec2Instance.State.STOPPED),
+            instance("i-00000009", "10.0.0.9", Ec2Instance.State.RUNNING));
     private int asked;
     private DutyDriver rejoin = rejoin(AgentRole.SERVER, 0);
 
@@ -69,11 +77,7 @@ final class RejoinTaskTest {
 
     private DescribeInstancesResult tagged() {
         asked++;
-        return new DescribeInstancesResult.Instances(List.of(
-                instance("i-00000001", "10.0.0.1", Ec2Instance.State.RUNNING),
-                instance("i-00000002", "10.0.0.2", Ec2Instance.State.RUNNING),
-                instance("i-00000003", "10.0.0.3", Ec2Instance.State.STOPPED),
-                instance("i-00000009", "10.0.0.9", Ec2Instance.State.RUNNING)));
+        return new DescribeInstancesResult.Instances(instances);
     }
 
     private static Ec2Instance instance(String id, String address, Ec2Instance.State state) {
@@ -215,21 +219,47 @@ final class RejoinTaskTest {
     }
 
     @Test
-    void asksEc2LessAndLessOftenAndSaysTheSameOnce() {
-        for (int second = 0; second < 3600; second += 5) {
-            poll(false, Duration.ofSeconds(5));
+    void searchesAtLeastOnceAMinuteAndSaysTheSameOnce() {
+        for (int minute = 0; minute < 60; minute++) {
+            int before = asked;
+            for (int second = 0; second < 60; second += 5) {
+                poll(false, Duration.ofSeconds(5));
+            }
+            assertTrue(asked > before, "minute " + minute);
         }
-        // After 25 s, then 20, 40, 80, 160 s apart, then 5 minutes: 5 and (3600 - 325) / 300.
-        assertEquals(15, asked);
+
         assertEquals(1, log.count("\n"));
+    }
+
+    /// The joins of these instances take Consul its whole timeout.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 7})
+    void triesTheHealthyServerBehindInstancesThatHang(int hanging) {
+        rejoin = rejoin(AgentRole.CLIENT, 0);
+        own.members = List.of(member(own.name, own.ip, Member.Status.ALIVE, false));
+        instances = IntStream.rangeClosed(0, hanging)
+                .mapToObj(number -> instance("i-0000001" + number, "10.0.1." + number, Ec2Instance.State.RUNNING))
+                .toList();
+        String healthy = "PUT /v1/agent/join/10.0.1." + hanging;
+        own.onAsked = question -> {
+            if (question.startsWith("PUT") && !question.startsWith(healthy)) {
+                pass(Duration.ofSeconds(10));
+            }
+        };
+
+        for (int round = 0; round < hanging; round++) {
+            pollForAMinute(false);
+        }
+
+        assertTrue(own.asked(healthy) > 0, own.asked::toString);
     }
 
     @Test
     void spreadsAFleetOverTheSecondHalfOfEachPause() {
         assertEquals(new Next.After(Duration.ofSeconds(10)), next(0, 0));
         assertEquals(new Next.After(Duration.ofSeconds(20)), next(0, 1));
-        assertEquals(new Next.After(Duration.ofSeconds(150)), next(50, 0));
-        assertEquals(new Next.After(Duration.ofMinutes(5)), next(50, 1));
+        assertEquals(new Next.After(Duration.ofMillis(22_500)), next(50, 0));
+        assertEquals(new Next.After(Duration.ofSeconds(45)), next(50, 1));
     }
 
     private Next next(int earlierCalls, double chance) {
@@ -255,8 +285,13 @@ final class RejoinTaskTest {
         poll(leader, Duration.ofMinutes(1));
     }
 
+    private void pass(Duration time) {
+        Instant later = now.plus(time);
+        now = later;
+    }
+
     private void poll(boolean leader, Duration later) {
-        now = now.plus(later);
+        pass(later);
         rejoin.poll(leader ? "10.0.0.1:8300" : "");
     }
 }
