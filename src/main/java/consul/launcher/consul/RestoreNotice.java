@@ -99,7 +99,7 @@ public record RestoreNotice(ConsulClient agent) {
 
     /// Without a token, as an application asks.
     private ApiAnswer<List<JsonNode>> read(String path) {
-        return agent.transport().list(get(path), entry -> entry);
+        return new ServerServices(agent).read(get(path));
     }
 
     private static <T> boolean hasEntries(ApiAnswer<List<T>> answer) {

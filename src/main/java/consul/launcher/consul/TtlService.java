@@ -49,10 +49,10 @@ record TtlService(ConsulClient agent, String name) {
         return isRegistered().then(registered -> registered ? agent.change(request) : new ApiAnswer.Ok<>(""));
     }
 
-    /// The service's entries in the catalog, at any node.
+    /// The service's entries in the catalog, at any server.
     ApiAnswer<List<JsonNode>> inCatalog() {
-        return agent.transport()
-                .list(get("/v1/catalog/service/" + name + "?leader").needing(rule()), entry -> entry);
+        return new ServerServices(agent)
+                .read(get("/v1/catalog/service/" + name + "?leader").needing(rule()));
     }
 
     private ApiAnswer<String> send(String path, ObjectNode body) {

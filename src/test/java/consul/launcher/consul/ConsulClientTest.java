@@ -409,8 +409,9 @@ final class ConsulClientTest {
     void isReadyAsAVoterWhereAutopilotSaysSo(String servers, @Nullable String why) {
         server.answers(200, "\"10.0.0.1:8300\"");
         server.answers(200, "[]");
-        // The snapshots' service, and no notice of a restore.
-        server.answers(200, "[{}]");
+        // The snapshots' service at a peer, and no notice of a restore.
+        server.answers(200, "[{\"Address\": \"10.0.0.1\"}]");
+        server.answers(200, "[\"10.0.0.1:8300\"]");
         server.answers(200, "[]");
         server.answers(200, "{\"Config\": {\"NodeID\": \"me\"}}");
         server.answers(429, "{\"Healthy\": false, \"Servers\": " + servers.replace('\'', '"') + "}");

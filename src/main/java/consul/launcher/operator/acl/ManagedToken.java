@@ -14,6 +14,7 @@ enum ManagedToken {
             node_prefix "" { policy = "read" }
             service_prefix "" { policy = "write" }
             service "consul" { policy = "read" }
+            service "consul-restore" { policy = "read" }
             service "consul-snapshot" { policy = "read" }
             """;
 
