@@ -9,6 +9,7 @@ import static consul.launcher.config.ConsulOption.DISABLE_HOST_NODE_ID;
 import static consul.launcher.config.ConsulOption.DISCOVERY_MAX_STALE;
 import static consul.launcher.config.ConsulOption.DNS_CACHE;
 import static consul.launcher.config.ConsulOption.LEAVE_ON_TERMINATE;
+import static consul.launcher.config.ConsulOption.MAX_CONNECTIONS;
 import static consul.launcher.config.ConsulOption.NODE;
 import static consul.launcher.config.ConsulOption.NODE_ID;
 import static consul.launcher.config.ConsulOption.RECONNECT_TIMEOUT;
@@ -75,7 +76,8 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(lookups::dnsCache).unless(DNS_CACHE),
                 requested(lookups::blockingQueries).unless(STREAMING),
                 requested(lookups::staleReads).unless(DISCOVERY_MAX_STALE),
-                requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT));
+                requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT),
+                requested(lookups::maxConnections).unless(MAX_CONNECTIONS));
     }
 
     /// The node name that the agent keeps from its data.

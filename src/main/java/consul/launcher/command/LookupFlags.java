@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the settings that keep applications' lookups right while servers or clients are lost.
+/// Derives the settings that keep applications' lookups right while servers or clients are lost or busy.
 record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
 
     /// Consul's own limit for answers by DNS: ten years.
@@ -36,6 +36,16 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
             return List.of();
         }
         return List.of(Flag.of(Origin.variable(AgentSettings.STALE_LOOKUPS), "-hcl=" + setting));
+    }
+
+    /// All applications with host networking are one client for Consul, and each blocking query holds a connection.
+    List<Flag> maxConnections() {
+        Optional<Integer> limit = agent.variables().maxConnections();
+        if (limit.isEmpty()) {
+            return List.of();
+        }
+        String setting = "limits{http_max_conns_per_client=" + limit.get() + "}";
+        return List.of(Flag.of(Origin.variable(AgentSettings.MAX_CONNECTIONS), "-hcl=" + setting));
     }
 
     /// Consul refuses to start with this key on a server, and before 1.9.

@@ -21,7 +21,8 @@ public enum ConsulOption {
     DNS_CACHE("dns_config.use_cache"),
     STREAMING("use_streaming_backend"),
     DISCOVERY_MAX_STALE("discovery_max_stale"),
-    RECONNECT_TIMEOUT("advertise_reconnect_timeout");
+    RECONNECT_TIMEOUT("advertise_reconnect_timeout"),
+    MAX_CONNECTIONS("limits.http_max_conns_per_client");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
     private final List<String> names;

@@ -34,15 +34,14 @@ final class AgentEndpoint {
     private final @Nullable ClientCertificate certificate;
 
     private AgentEndpoint(Http http, String baseUrl, ConsulApiSettings settings) {
-        this(http, baseUrl, settings, null);
+        this(http, baseUrl, new ApiTokens(settings), null);
     }
 
-    private AgentEndpoint(
-            Http http, String baseUrl, ConsulApiSettings settings, @Nullable ClientCertificate certificate) {
+    private AgentEndpoint(Http http, String baseUrl, ApiTokens tokens, @Nullable ClientCertificate certificate) {
         this.certificate = certificate;
         this.http = http;
         this.baseUrl = baseUrl;
-        this.tokens = new ApiTokens(settings);
+        this.tokens = tokens;
     }
 
     static AgentEndpoint of(Address address, ConsulApiSettings settings) throws TlsException {
@@ -60,7 +59,8 @@ final class AgentEndpoint {
                 certificates(settings.security(), Variables.CONSUL_TLS_CERT).getFirst();
         ClientCertificate certificate = ClientCertificate.read(settings.tls());
         Http http = Tls.client(authorities, certificate, address.host());
-        return new AgentEndpoint(http, urlWithHost(address, CertificateNames.ofServers(own)), settings, certificate);
+        return new AgentEndpoint(
+                http, urlWithHost(address, CertificateNames.ofServers(own)), new ApiTokens(settings), certificate);
     }
 
     private static List<X509Certificate> certificates(SecuritySettings security, Variable<String> variable)
@@ -79,7 +79,7 @@ final class AgentEndpoint {
                 settings.tls().serverName().map(AgentEndpoint::withoutPort).orElse(address.host());
         ClientCertificate certificate = ClientCertificate.read(settings.tls());
         Http http = Tls.client(settings.tls(), certificate, address.host());
-        return new AgentEndpoint(http, urlWithHost(address, name), settings, certificate);
+        return new AgentEndpoint(http, urlWithHost(address, name), new ApiTokens(settings), certificate);
     }
 
     /// Consul's own tools take `name:8501` as a server's name.
@@ -98,6 +98,10 @@ final class AgentEndpoint {
 
     private static String urlWithHost(Address.Tcp address, String host) {
         return new Address.Tcp(address.https(), host, address.port(), address.path()).toString();
+    }
+
+    AgentEndpoint with(ConnectionLimit limit) {
+        return new AgentEndpoint(http.with(limit), baseUrl, tokens, certificate);
     }
 
     Optional<String> takeCertificateFault() {

@@ -63,7 +63,7 @@ final class AgentTransport {
     }
 
     /// @param timeout for the connection, and again for the response, unless a request has its own
-    /// @param problems gets what is wrong with the token's file, once per change
+    /// @param problems gets what is wrong with the token's file, once per change, and a reached [ConnectionLimit]
     AgentTransport(ApiLocation location, ConsulApiSettings settings, Duration timeout, Consumer<Problem> problems) {
         this(location, settings, timeout, problems, Route.OWN_AGENT, Optional.empty());
     }

@@ -70,7 +70,7 @@ public final class ConsulClient {
     /// change; while one can't be used, the agent counts as unreachable.
     ///
     /// @param own identifies the agent; another agent at the address gets no request that changes anything
-    /// @param problems gets what is wrong with the token's file, once per change
+    /// @param problems gets what is wrong with the token's file, once per change, and a reached [ConnectionLimit]
     public static ConsulClient own(
             ApiLocation location,
             ConsulApiSettings settings,

@@ -23,6 +23,7 @@ final class EndpointCache {
     private final ConsulApiSettings settings;
     private final Route route;
     private final Consumer<Problem> problems;
+    private final ConnectionLimit limit;
 
     private @Nullable AgentEndpoint endpoint;
     private @Nullable Address address;
@@ -30,12 +31,13 @@ final class EndpointCache {
     /// The files' fingerprint at the last attempt to make an endpoint.
     private String lastFingerprint = "";
 
-    /// @param problems gets what is wrong with the token's file, once per change
+    /// @param problems gets what is wrong with the token's file, once per change, and a reached [ConnectionLimit]
     EndpointCache(ApiLocation location, ConsulApiSettings settings, Route route, Consumer<Problem> problems) {
         this.route = route;
         this.location = location;
         this.settings = settings;
         this.problems = problems;
+        this.limit = new ConnectionLimit(problems);
     }
 
     /// @throws TlsException if the certificates have never been usable
@@ -59,9 +61,7 @@ final class EndpointCache {
             tokenProblems.forEach(problems);
         }
         try {
-            endpoint = route == Route.PROVEN_SERVER && now instanceof Address.Tcp server
-                    ? AgentEndpoint.ofServer(server, withToken)
-                    : AgentEndpoint.of(now, withToken);
+            endpoint = open(now, withToken);
         } catch (TlsException e) {
             // In the middle of a rotation the old certificates still work.
             if (endpoint == null) {
@@ -69,6 +69,17 @@ final class EndpointCache {
             }
         }
         return endpoint;
+    }
+
+    private AgentEndpoint open(Address at, ConsulApiSettings withToken) throws TlsException {
+        if (!(at instanceof Address.Tcp tcp)) {
+            return AgentEndpoint.of(at, withToken);
+        }
+        return switch (route) {
+            case OWN_AGENT -> AgentEndpoint.of(tcp, withToken).with(limit);
+            case OTHER_HOST -> AgentEndpoint.of(tcp, withToken);
+            case PROVEN_SERVER -> AgentEndpoint.ofServer(tcp, withToken);
+        };
     }
 
     /// What was wrong with the client certificate in the last handshake; each fault is returned once.

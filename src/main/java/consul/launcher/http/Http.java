@@ -49,6 +49,11 @@ public final class Http {
         this.client = settings.build();
     }
 
+    /// The same client, with each call going through this interceptor.
+    public Http with(Interceptor interceptor) {
+        return new Http(client.newBuilder().addInterceptor(interceptor));
+    }
+
     /// No proxy, no redirects, no retries.
     public static OkHttpClient.Builder settings() {
         return new OkHttpClient.Builder()

@@ -26,6 +26,7 @@ public record AgentSettings(
         LeaveMode leave,
         boolean staleLookups,
         Optional<Duration> reconnectTimeout,
+        Optional<Integer> maxConnections,
         Optional<Sourced<String>> region,
         boolean ecsTask,
         List<String> names,
@@ -42,6 +43,7 @@ public record AgentSettings(
     public static final String LEAVE = Variables.CONSUL_LEAVE.name();
     public static final String STALE_LOOKUPS = Variables.CONSUL_STALE_LOOKUPS.name();
     public static final String RECONNECT_TIMEOUT = Variables.CONSUL_RECONNECT_TIMEOUT.name();
+    public static final String MAX_CONNECTIONS = Variables.CONSUL_MAX_CONNS_PER_CLIENT.name();
 
     /// Stands for `AWS_DEFAULT_REGION` too, in faults.
     public static final String REGION = Variables.AWS_REGION.name();
@@ -84,6 +86,7 @@ public record AgentSettings(
                 environment.valueOrSafe(Variables.CONSUL_LEAVE, LeaveMode.NEVER),
                 environment.valueOrDefault(Variables.CONSUL_STALE_LOOKUPS),
                 environment.value(Variables.CONSUL_RECONNECT_TIMEOUT),
+                environment.value(Variables.CONSUL_MAX_CONNS_PER_CLIENT),
                 AwsRegion.read(environment).value(),
                 environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
                 environment.present(
@@ -95,7 +98,8 @@ public record AgentSettings(
                         Variables.CONSUL_RETRY_JOIN,
                         Variables.CONSUL_LEAVE,
                         Variables.CONSUL_STALE_LOOKUPS,
-                        Variables.CONSUL_RECONNECT_TIMEOUT),
+                        Variables.CONSUL_RECONNECT_TIMEOUT,
+                        Variables.CONSUL_MAX_CONNS_PER_CLIENT),
                 problems.stream().map(problem -> fault(problem, environment)).toList(),
                 RetryJoinParser.warnings(retryJoin));
     }
@@ -128,7 +132,8 @@ public record AgentSettings(
         if (name.equals(TAG_KEY) || name.equals(TAG_VALUE)) {
             return environment.has(Variables.TAG_KEY) && environment.has(Variables.TAG_VALUE);
         }
-        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT).contains(name);
+        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT, MAX_CONNECTIONS)
+                .contains(name);
     }
 
     /// Other programs use `CONSUL_SERVER` for a server's address. Any other text may be a mistyped `true`.

@@ -192,6 +192,12 @@ public final class Variables {
             .remedy("set it to a time of at least 10s, for example 15m")
             .addTo(ALL);
 
+    public static final Variable<Integer> CONSUL_MAX_CONNS_PER_CLIENT = declare(
+                    "CONSUL_MAX_CONNS_PER_CLIENT", ValueTypes.wholeNumber(1, 1_000_000), Part.AGENT)
+            .meaning("how many [connections](availability.md#many-connections) the API takes from one address;"
+                    + " without it 200")
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
             .meaning("servers only: turns [the status line](alarms.md#the-status-line) on, and is its `mark`")
             .addTo(ALL);

@@ -57,6 +57,8 @@ final class ReadinessPoll {
         ready = check(status);
         if (ready) {
             changes.info("ready: the agent knows a leader");
+        } else if (wasReady && status.leader() instanceof ApiAnswer.Refused<String> refusal) {
+            changes.info("not ready: the agent refuses to name its leader: " + refusal.describe());
         } else if (wasReady && !status.hasLeader()) {
             changes.info("not ready: the agent knows no leader any more");
         }

@@ -11,6 +11,7 @@ final class LookupFlagsTest {
     private static final String NO_STREAMS = "-hcl=use_streaming_backend=false";
     private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
     private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
+    private static final String CONNECTIONS = "-hcl=limits{http_max_conns_per_client=900}";
 
     @Test
     void derivesNoneWithoutItsVariable() {
@@ -41,8 +42,17 @@ final class LookupFlagsTest {
     }
 
     @Test
+    void raisesTheLimitOfConnectionsUnlessTheUserSetsIt() {
+        String line = "CONSUL_MAX_CONNS_PER_CLIENT=900 agent";
+        String own = "{\"limits\": {\"http_max_conns_per_client\": 300}}";
+
+        assertEquals(List.of(CONNECTIONS), settings(line));
+        assertEquals(List.of(), settings(Draft.of(line).set("CONSUL_LOCAL_CONFIG", own)));
+    }
+
+    @Test
     void showsThemUnmasked() {
-        List<String> flags = List.of(CACHE, NO_STREAMS, STALE, RECONNECT);
+        List<String> flags = List.of(CACHE, NO_STREAMS, STALE, RECONNECT, CONNECTIONS);
 
         assertEquals(flags, SecretMasker.words(flags));
     }
