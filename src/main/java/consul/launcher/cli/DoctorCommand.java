@@ -95,7 +95,7 @@ final class DoctorCommand {
         List<String> command = new ArrayList<>(arguments);
         command.addFirst("agent");
         IdentityLookup known = (_, _) -> new IdentityLookup.Found(identity);
-        return new LaunchPlanner(context, known).plan(command);
+        return new LaunchPlanner(context, known, List.of()).plan(command);
     }
 
     private void checkData(LaunchPlan plan, Identity identity, List<List<String>> running) {

@@ -1,5 +1,6 @@
 package consul.launcher.command;
 
+import consul.launcher.variable.Sourced;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 /// @param hasNodeId whether the data directory has a node id
 /// @param name the host name
 /// @param data the agent's data directory
-/// @param foundServers the addresses that the launcher found by the tag, where Consul can't ask EC2 from here
+/// @param foundServers the addresses of servers that the launcher knows, where Consul may be unable to ask EC2
 /// @param version of the Consul binary; asked only where a flag depends on it
 public record Host(
         Predicate<String> hasAddress,
@@ -20,5 +21,5 @@ public record Host(
         boolean hasNodeId,
         String name,
         Path data,
-        List<String> foundServers,
+        Sourced<List<String>> foundServers,
         Supplier<ConsulVersion> version) {}

@@ -17,12 +17,12 @@ import java.util.Optional;
 /// Derives `-retry-join` and `-retry-interval`.
 ///
 /// @param advertised the agent's address or a template for it; empty if Consul chooses one
-/// @param foundServers the addresses that the launcher found by the tag in Consul's place
+/// @param foundServers the addresses that the launcher found in Consul's place
 record JoinFlags(
         AgentDefinition agent,
         Identity identity,
         String advertised,
-        List<String> foundServers,
+        Sourced<List<String>> foundServers,
         Diagnostics diagnostics) {
 
     List<Flag> byTag() {
@@ -50,7 +50,7 @@ record JoinFlags(
     }
 
     List<Flag> byFoundServers() {
-        return join(foundServers, Origin.metadata("EC2 API, by the servers' tag"));
+        return join(foundServers.value(), foundServers.origin());
     }
 
     /// Consul waits 30 s after a failed join. An address can be tried much more often, unlike a cloud's API.
@@ -113,7 +113,7 @@ record JoinFlags(
         if (agent.joinsByTag()) {
             return false;
         }
-        List<String> entries = new ArrayList<>(foundServers);
+        List<String> entries = new ArrayList<>(foundServers.value());
         if (!agent.explicit().has(ConsulOption.RETRY_JOIN)) {
             entries.addAll(agent.variables().retryJoin());
         }

@@ -15,8 +15,9 @@ record DataDirectoryWait(Duration limit, Log log) {
     /// Time between two checks. Short, since no agent runs from the old task's end to the next check.
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /// @param meanwhile runs between two checks
     /// @throws LaunchException if the directory is still in use when the time is over
-    void untilFree(DataDirectory data) {
+    void untilFree(DataDirectory data, Runnable meanwhile) {
         long start = System.nanoTime();
         Optional<String> conflict = data.claim();
         if (conflict.isPresent() && limit.isPositive()) {
@@ -30,6 +31,7 @@ record DataDirectoryWait(Duration limit, Log log) {
                         conflict.get()
                                 + ": stop that one, or give this agent another data directory (CONSUL_DATA_DIR)");
             }
+            meanwhile.run();
             pause();
             conflict = data.claim();
         }

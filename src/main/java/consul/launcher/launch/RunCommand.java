@@ -6,7 +6,6 @@ import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.DataDamage;
 import consul.launcher.log.Log;
 import consul.launcher.plan.LaunchPlan;
-import consul.launcher.plan.LaunchPlanner;
 import consul.launcher.process.Session;
 import consul.launcher.process.Supervisor;
 import consul.launcher.process.SupervisorListener;
@@ -37,11 +36,13 @@ public final class RunCommand {
     private final LauncherContext context;
     private final Environment environment;
     private final Log log;
+    private final Standby standby;
 
     public RunCommand(LauncherContext context) {
         this.context = context;
         this.environment = context.settings().environment();
         this.log = context.log();
+        this.standby = new Standby(context);
     }
 
     /// Runs the command as a child and returns its exit code.
@@ -55,7 +56,7 @@ public final class RunCommand {
                     return supervise(plan, watch(plan, data));
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
-                waitUntilFree(data);
+                waitUntilFree(data, () -> standby.poll(plan));
             }
         }
     }
@@ -76,7 +77,7 @@ public final class RunCommand {
     /// can't act on a stop signal while it reads the answer of `decide`.
     public int awaitData(List<String> arguments) {
         try (DataDirectory data = dataDirectory(plan(arguments))) {
-            waitUntilFree(data);
+            waitUntilFree(data, () -> {});
             return 0;
         }
     }
@@ -103,7 +104,7 @@ public final class RunCommand {
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
         log.setJson(LogFormat.isJson(arguments, context.settings().container()));
-        return new LaunchPlanner(context).plan(arguments).orThrow();
+        return standby.planner().plan(arguments).orThrow();
     }
 
     private DataDirectory dataDirectory(LaunchPlan plan) {
@@ -146,8 +147,8 @@ public final class RunCommand {
         }
     }
 
-    private void waitUntilFree(DataDirectory data) {
-        new DataDirectoryWait(context.settings().container().dataDirectoryWait(), log).untilFree(data);
+    private void waitUntilFree(DataDirectory data, Runnable meanwhile) {
+        new DataDirectoryWait(context.settings().container().dataDirectoryWait(), log).untilFree(data, meanwhile);
     }
 
     private SupervisorListener watch(LaunchPlan plan, DataDirectory data) {

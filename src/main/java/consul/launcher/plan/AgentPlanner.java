@@ -24,6 +24,7 @@ import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.process.ExecCommand;
 import consul.launcher.settings.ContainerSettings;
 import consul.launcher.settings.Settings;
+import consul.launcher.variable.Origin;
 import consul.launcher.variable.Part;
 import consul.launcher.variable.Sourced;
 import java.io.IOException;
@@ -58,7 +59,8 @@ final class AgentPlanner {
         this.interfaces = new NetworkInterfaces(context.runner());
     }
 
-    PlanResult plan() {
+    /// @param knownServers see [LaunchPlanner]
+    PlanResult plan(List<String> knownServers) {
         // What the user asks for.
         List<Flag> addressFlags = addressFlags();
         AgentDefinition given = readDefinition(addressFlags);
@@ -86,8 +88,9 @@ final class AgentPlanner {
         Identity identity = NewServer.tell(instance, agent.role(), data, context);
 
         // The command line.
-        List<String> servers = new ConsulSearch(cluster, identity, context.runner())
-                .serversToPass(discovery, diagnostics, context.log());
+        Sourced<List<String>> servers = knownServers.isEmpty()
+                ? searchServers(cluster, identity, discovery)
+                : new Sourced<>(knownServers, Origin.byDefault("the servers of the client that ran before"));
         var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
 
@@ -136,7 +139,13 @@ final class AgentPlanner {
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }
 
-    private Host host(Path data, List<String> foundServers) {
+    private Sourced<List<String>> searchServers(Settings cluster, Identity identity, Discovery discovery) {
+        List<String> servers = new ConsulSearch(cluster, identity, context.runner())
+                .serversToPass(discovery, diagnostics, context.log());
+        return new Sourced<>(servers, Origin.metadata("EC2 API, by the servers' tag"));
+    }
+
+    private Host host(Path data, Sourced<List<String>> foundServers) {
         // If the file can't be checked, assume that it exists.
         boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
         return new Host(

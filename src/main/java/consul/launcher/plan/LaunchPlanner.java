@@ -15,10 +15,12 @@ import java.util.List;
 
 /// Decides what a launch does: which command, as whom, with which flags, and what is changed before. Reads files and
 /// asks the metadata service, but changes nothing.
-public record LaunchPlanner(LauncherContext context, IdentityLookup metadata) {
+///
+/// @param knownServers the servers' addresses, if the client that this one takes over from has named them
+public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, List<String> knownServers) {
 
     public LaunchPlanner(LauncherContext context) {
-        this(context, context.metadata());
+        this(context, context.metadata(), List.of());
     }
 
     /// @param arguments the container's
@@ -32,7 +34,7 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata) {
             findings.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
         }
         return switch (command.kind()) {
-            case AGENT -> new AgentPlanner(context, metadata, command, findings).plan();
+            case AGENT -> new AgentPlanner(context, metadata, command, findings).plan(knownServers);
             case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent();
             case CONSUL, OTHER -> new GivenCommandPlanner(context, command, findings).planOther();
         };

@@ -107,7 +107,7 @@ public final class Draft {
                 hasNodeId,
                 "host",
                 Path.of("/nowhere/consul/data"),
-                List.of(),
+                new Sourced<>(List.of(), Origin.metadata("no search")),
                 () -> version);
         return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
