@@ -39,6 +39,11 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
         return admitted && !needsRestart(now);
     }
 
+    /// Whether an agent that has worked no longer answers at all.
+    public boolean hangs(Instant now) {
+        return admitted && condition.state() == AgentCondition.HUNG && needsRestart(now);
+    }
+
     private boolean needsRestart(Instant now) {
         return switch (condition.state()) {
             case LOCKED_OUT, HUNG -> condition.hasLasted(CONFIRMATION, now);

@@ -2,7 +2,7 @@ package consul.launcher.process;
 
 import java.io.IOException;
 
-/// Stops a supervised Consul for a recovery and starts it again, while the launcher goes on. Both methods block.
+/// Stops a supervised Consul and starts it again, while the launcher goes on. Both methods block.
 public interface AgentControl {
 
     /// Ends Consul by KILL, since another signal may make it leave the cluster. Returns when it has ended.

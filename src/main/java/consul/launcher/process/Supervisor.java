@@ -42,7 +42,7 @@ public final class Supervisor implements AgentControl {
         LEAVING,
         /// Consul has got the stop signal.
         STOPPING,
-        /// Consul was killed for a recovery, and hasn't ended yet.
+        /// Consul was killed in order to be started again, and hasn't ended yet.
         PAUSING,
         PAUSED,
         /// Consul has ended after a leave. A launcher that ended now would be restarted, and would join again.
@@ -216,7 +216,7 @@ public final class Supervisor implements AgentControl {
             events.cancelTimer();
         } else {
             phase = Phase.STOPPING;
-            sendStopSignal();
+            sendStopSignal(way == Way.INTERRUPT ? "INT" : stopSignal);
         }
     }
 
@@ -319,14 +319,14 @@ public final class Supervisor implements AgentControl {
         }
     }
 
-    private void sendStopSignal() {
+    private void sendStopSignal(String signal) {
         try {
             listener.beforeStopSignal();
         } catch (RuntimeException | Error e) {
             // Logged after the signal, since there may be no memory for the line.
             events.post(() -> log.error(ResourceLimits.explain(e, "a bug in preparing the stop")));
         }
-        if (!send(stopSignal)) {
+        if (!send(signal)) {
             onStopTimeout();
         }
     }

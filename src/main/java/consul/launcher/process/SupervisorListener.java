@@ -10,6 +10,8 @@ public interface SupervisorListener {
     enum Way {
         /// By a signal.
         SIGNAL,
+        /// By INT in the place of the stop signal. A client leaves on INT, whatever `leave_on_terminate` says.
+        INTERRUPT,
         /// By its own API: it leaves its cluster and then ends by itself.
         LEAVE
     }
@@ -26,7 +28,7 @@ public interface SupervisorListener {
     /// to leave.
     ///
     /// @param decided to call on any thread: with `LEAVE` just before the child is told to leave, with
-    ///     `SIGNAL` if it isn't told, or couldn't be
+    ///     `SIGNAL` if it isn't told, or couldn't be, and with `INTERRUPT` only after a stop signal
     default void decide(Consumer<Way> decided) {
         decided.accept(Way.SIGNAL);
     }

@@ -4,6 +4,8 @@ package consul.launcher.settings;
 public enum LeaveMode {
     /// A client leaves; a server leaves if its instance is going away and the cluster keeps its quorum without it.
     AUTO,
+    /// As `AUTO`, but a client too leaves only if its instance is going away.
+    WITH_INSTANCE,
     /// Leaves whatever the consequences.
     ALWAYS,
     /// Never leaves.

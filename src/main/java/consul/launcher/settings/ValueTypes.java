@@ -78,11 +78,11 @@ final class ValueTypes {
         return "-----BEGIN " + label + "-----\nAAAA\n-----END " + label + "-----";
     }
 
-    /// The name of one of the enum's constants, in upper or lower case.
+    /// The name of one of the enum's constants, in upper or lower case, and with hyphens between its words.
     static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {
         Map<String, E> constants = new LinkedHashMap<>();
         for (E constant : type.getEnumConstants()) {
-            constants.put(lowerCase(constant.name()), constant);
+            constants.put(lowerCase(constant.name()).replace('_', '-'), constant);
         }
         List<String> words = new ArrayList<>(constants.keySet());
         String last = words.removeLast();

@@ -1,6 +1,7 @@
 package consul.launcher.watch;
 
-import consul.launcher.consul.ConsulClient;
+import consul.launcher.command.AgentRole;
+import consul.launcher.health.AgentProfile;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.AgentControl;
@@ -27,6 +28,8 @@ public final class AgentWatch implements SupervisorListener {
     private static final Duration LONGEST_HOOK_WAIT = Duration.ofSeconds(4);
 
     private final Function<AgentControl, WatchedAgent> opener;
+    private final LeaveMode leaveMode;
+    private final Duration stopTimeout;
     private final LeaveProcedure leave;
     private final ReadyFile readyFile;
     private final Duration transferLimit;
@@ -58,6 +61,8 @@ public final class AgentWatch implements SupervisorListener {
             Threads threads,
             Log log) {
         this.opener = opener;
+        this.leaveMode = leaveMode;
+        this.stopTimeout = stopTimeout;
         this.leave = new LeaveProcedure(leaveMode, stopTimeout, sleeper, threads, log);
         this.readyFile = readyFile;
         this.transferLimit = Collections.min(List.of(LONGEST_TRANSFER, stopTimeout.dividedBy(5)));
@@ -97,23 +102,39 @@ public final class AgentWatch implements SupervisorListener {
     @Override
     public void decide(Consumer<Way> decided) {
         PollLoop current = loop;
-        if (current == null
-                || !current.isTerminating()
-                || !leave.appliesTo(current.agent().profile())) {
+        if (current != null && isDrained(current.agent().profile())) {
+            var drain = new ClientDrain(current.agent(), stopTimeout, sleeper, log);
+            decideOnThread(() -> decided.accept(drain.run(current::askWhetherTerminating)), decided);
+        } else if (current != null
+                && current.isTerminating()
+                && leave.appliesTo(current.agent().profile())) {
+            decideOnThread(() -> leave.run(current.agent().client(), () -> stopped, decided), decided);
+        } else {
             // Consul was started with the settings for what CONSUL_LEAVE says, and follows them on a signal.
             decided.accept(Way.SIGNAL);
-            return;
         }
+    }
+
+    private boolean isDrained(AgentProfile agent) {
+        return agent.role() == AgentRole.CLIENT && leaveMode == LeaveMode.WITH_INSTANCE;
+    }
+
+    /// A way to end that takes its time.
+    private interface Procedure {
+        void run() throws InterruptedException;
+    }
+
+    private void decideOnThread(Procedure procedure, Consumer<Way> decided) {
         try {
-            threads.start("leave", () -> leave(current.agent().client(), decided));
+            threads.start("leave", () -> follow(procedure, decided));
         } catch (RuntimeException | Error e) {
             stopBySignal(e, decided);
         }
     }
 
-    private void leave(ConsulClient client, Consumer<Way> decided) {
+    private void follow(Procedure procedure, Consumer<Way> decided) {
         try {
-            leave.run(client, () -> stopped, decided);
+            procedure.run();
         } catch (RuntimeException | Error e) {
             stopBySignal(e, decided);
         } catch (InterruptedException e) {

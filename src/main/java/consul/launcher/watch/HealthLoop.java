@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.command.AgentRole;
 import consul.launcher.health.AgentCondition;
 import consul.launcher.health.ConditionProbe;
 import consul.launcher.health.TaskHealth;
@@ -9,8 +10,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Keeps the [HealthFile] of a supervised agent. It has a thread of its own, since it waits long for agents that
-/// don't answer, and the [PollLoop] must go on meanwhile.
+/// Keeps the [HealthFile] of a supervised agent, and restarts a client that hangs. It has a thread of its own, since it
+/// waits long for agents that don't answer, and the [PollLoop] must go on meanwhile.
 final class HealthLoop {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -57,12 +58,27 @@ final class HealthLoop {
                     readiness.obstacle().orElseGet(() -> probe.find(readiness.isReady(), health.admitted()));
             Instant now = agent.clock().instant();
             health = health.after(condition, now);
+            if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
+                restartClient(now);
+            }
             logChange(health.passes(now));
             file.publish(health, now);
         } catch (IOException e) {
             failures.warn("can't update the health file, so health checks will ask the agent: " + e);
         } catch (RuntimeException | Error e) {
             failures.warn(ResourceLimits.explain(e, "a bug in checking the agent's health"));
+        }
+    }
+
+    /// The instance's applications have no other agent, and ECS would take minutes to replace the task.
+    private void restartClient(Instant now) {
+        log.warn("the agent doesn't answer any more: killing Consul, and starting it again");
+        try {
+            agent.pause().stop();
+            agent.pause().startAsBefore();
+            health = health.after(AgentCondition.API_CLOSED, now);
+        } catch (IOException e) {
+            failures.warn("can't restart Consul: " + e.getMessage());
         }
     }
 

@@ -113,7 +113,7 @@ final class LeaveProcedure {
         RaftRemoval removal = new RaftRemoval(agent, self, removals);
         lastRemoval = removal;
         removal.removeIfListed();
-        boolean canWait = mode == LeaveMode.AUTO && !stopRequested;
+        boolean canWait = mode != LeaveMode.ALWAYS && !stopRequested;
         if (canWait && removal.isWorthRepeating()) {
             // The cluster may need this vote. The next poll decides anew.
             return false;

@@ -183,6 +183,12 @@ final class PollLoop {
         return termination.instance();
     }
 
+    /// As below, but by a new request: the stop can come before the poll that would show its reason.
+    boolean askWhetherTerminating() {
+        termination.ask();
+        return isTerminating();
+    }
+
     boolean isTerminating() {
         return termination.isTerminating();
     }

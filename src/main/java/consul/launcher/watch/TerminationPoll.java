@@ -11,7 +11,7 @@ import consul.launcher.protocol.Duty;
 import java.time.Duration;
 import java.util.List;
 
-/// Asks the metadata service whether the instance is being terminated, and then has the agent leave.
+/// Asks the metadata service whether the instance is being terminated, and then has a server leave.
 final class TerminationPoll {
 
     /// Half a minute between two requests to a service that doesn't answer still sees a Spot notice in time.
@@ -42,17 +42,22 @@ final class TerminationPoll {
     }
 
     void poll() {
-        if (agent.notices().isPresent() && !isTerminating() && !backoff.skipsPoll()) {
-            ask(agent.notices().get());
+        if (!backoff.skipsPoll()) {
+            ask();
         }
-        if (isTerminating() && isTimeToLeave()) {
+        // A client serves until it is stopped.
+        if (isTerminating() && agent.profile().isServer() && isTimeToLeave()) {
             // At each poll, since a leave that would cost the quorum now may be possible later.
             whenInstanceEnds.run();
         }
     }
 
-    private void ask(TerminationNotices notices) {
-        switch (notices.check()) {
+    /// For any thread.
+    synchronized void ask() {
+        if (agent.notices().isEmpty() || isTerminating()) {
+            return;
+        }
+        switch (agent.notices().get().check()) {
             case TerminationNotices.NoNotice none -> {
                 backoff.reset();
                 enter(none.inService() ? Health.Instance.IN_SERVICE : Health.Instance.RUNNING);

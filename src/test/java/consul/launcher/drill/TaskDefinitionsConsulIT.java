@@ -65,8 +65,6 @@ final class TaskDefinitionsConsulIT {
         List<LocalAgent> servers = form("127.0.73.", 3);
         LocalAgent survivor = servers.getFirst();
         LocalAgent client = startClient(Map.of());
-        LocalAgent hung = start(LocalAgent.Spec.client("i-0ec00000000000042", subnet + 42), Map.of());
-        awaitHealthy(hung);
         awaitService(client);
 
         servers.subList(1, 3).forEach(LocalAgent::kill);
@@ -74,11 +72,8 @@ final class TaskDefinitionsConsulIT {
         check(survivor).exits(0);
         check(client).exits(0);
 
-        hung.processes("consul").forEach(process -> Running.send("STOP", Long.toString(process.pid())));
         survivor.kill();
         awaitHealthy(start(survivor.spec(), Map.of()));
-        awaitFailure(hung, "doesn't answer");
-        hung.kill();
         check(client).exits(0);
         assertEquals(Optional.of(client.spec().address()), Dns.resolve("web", client));
     }

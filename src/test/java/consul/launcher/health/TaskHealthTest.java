@@ -50,6 +50,18 @@ final class TaskHealthTest {
         assertTrue(passes(AgentCondition.WORKING, Duration.ZERO));
     }
 
+    /// An API that has never answered may just be at another address.
+    @ParameterizedTest
+    @CsvSource({"WORKING, HUNG, true", "WAITING, HUNG, false", "WORKING, LOCKED_OUT, false"})
+    void takesForHungOnlyAnAgentThatHasWorkedAndStaysSilent(AgentCondition before, AgentCondition then, boolean hangs) {
+        passes(before, Duration.ZERO);
+        passes(then, Duration.ofMinutes(1));
+        assertFalse(health.hangs(now));
+
+        passes(then, TaskHealth.CONFIRMATION);
+        assertEquals(hangs, health.hangs(now));
+    }
+
     @Test
     void takesNoElectionForAnOutage() {
         for (int election = 0; election < 5; election++) {

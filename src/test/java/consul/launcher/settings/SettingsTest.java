@@ -137,7 +137,7 @@ final class SettingsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             CONSUL_SERVER            | yes,no,on,2,-1,truefalse,t | set it to true or false
             CONSUL_UI                | n              | set it to true or false
-            CONSUL_LEAVE             | x              | set it to auto, always or never
+            CONSUL_LEAVE             | x              | set it to auto, with-instance, always or never
             CONSUL_LAUNCHER_MODE     | Fork           | set it to supervise (the default) or exec
             CONSUL_STOP_TIMEOUT      | 0,25h,ten,1 x  | give seconds, such as 25s, fewer than the container has
             CONSUL_METADATA          | on           | set it to auto (the default), ec2, ecs or none
