@@ -110,8 +110,6 @@ record ClientDrill(Stage stage) {
     }
 
     private boolean isListed(Application application) {
-        Lookups.Lookup lookup =
-                Lookups.lookUp(stage.servers().getFirst(), Lookups.Protocol.HTTP, application.steady(), true);
-        return lookup.outcome() == Lookups.Outcome.RIGHT;
+        return Lookups.isListed(stage.servers().getFirst(), application.steady());
     }
 }

@@ -14,34 +14,59 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Plays ECS for the agents of one role, one task on each instance, by the rules of AWS's developer guide:
+/// Plays ECS for the agents of one service, one task on each instance. The scheduler's rules are those of AWS's
+/// developer guide, the others those of the ECS container agent 1.105:
 ///
+/// - The first check comes one interval after the start, and the scheduler hears of a result within 20 s.
 /// - A task is healthy from its first passed check on. Failures don't count before that, within the start period.
-/// - A task whose check fails `retries` times in a row is stopped and replaced. So is one that ends.
+/// - A task whose check fails `retries` times in a row is stopped and replaced.
+/// - A container that ends is restarted in its task if its `restartPolicy` says so. Otherwise the task is replaced.
 /// - A deployment stops an old task while enough others are healthy: `minimumHealthyPercent`, rounded up.
+/// - A stop is TERM, and KILL after `stopTimeout`. When the instance shuts down, KILL comes after 10 s.
+/// - A daemon is stopped together with the instance's last application.
 ///
 /// With host networking the old task ends first, and the new one comes 15 to 60 s later.
 final class EcsService implements AutoCloseable {
 
-    /// How much faster than the real one its clock runs.
-    private static final int SPEED = 5;
+    /// How ECS's time passes.
+    ///
+    /// @param speed how much faster than the real one its clock runs
+    /// @param shortestGap between two tasks. It isn't scaled, since Consul's clock isn't
+    record Pace(int speed, Duration shortestGap, Duration longestGap) {
 
-    /// Not scaled, since Consul's clock isn't: autopilot drops a server that is away for this long.
-    private static final Duration SHORTEST_GAP = Duration.ofSeconds(15);
+        /// Autopilot drops a server that is away for 15 s.
+        static final Pace FAST = new Pace(5, Duration.ofSeconds(15), Duration.ofSeconds(24));
 
-    private static final Duration GAP_SPREAD = Duration.ofSeconds(45);
+        /// The real clock, with the longest gap.
+        static final Pace SLOWEST = new Pace(1, Duration.ofSeconds(60), Duration.ofSeconds(60));
+    }
+
+    private static final Duration LONGEST_REPORT = Duration.ofSeconds(20);
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(6);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+    /// How soon the end of a container, and a deployment's turn, are noticed.
+    private static final Duration TICK = Duration.ofMillis(200);
 
     private final Stage stage;
     private final ServiceTemplate template;
+    private final Pace pace;
     private final Map<LocalAgent.Spec, Thread> instances = new ConcurrentHashMap<>();
+    private final Map<LocalAgent.Spec, LocalAgent> containers = new ConcurrentHashMap<>();
     private final Map<LocalAgent.Spec, Integer> healthyRevisions = new HashMap<>();
     private final List<LocalAgent> replaced = new CopyOnWriteArrayList<>();
     private final Random random = new Random(1);
+
     private volatile int revision;
 
     EcsService(Stage stage, LocalAgent.Role role) {
+        this(stage, role, ServiceTemplate.of(stage.cluster().launcher(), role), Pace.FAST);
+    }
+
+    EcsService(Stage stage, LocalAgent.Role role, ServiceTemplate template, Pace pace) {
         this.stage = stage;
-        this.template = ServiceTemplate.of(stage.cluster().launcher(), role).fasterBy(SPEED);
+        this.template = template.fasterBy(pace.speed());
+        this.pace = pace;
         stage.setForRole(role, template.environment());
     }
 
@@ -52,6 +77,7 @@ final class EcsService implements AutoCloseable {
     /// Takes a started agent for a task of this service.
     LocalAgent adopt(LocalAgent agent) {
         int started = revision;
+        containers.put(agent.spec(), agent);
         instances.put(agent.spec(), Thread.ofPlatform().daemon().start(() -> runTasks(agent, started)));
         return agent;
     }
@@ -60,6 +86,30 @@ final class EcsService implements AutoCloseable {
     void lose(LocalAgent.Spec instance) {
         forget(instance);
         stage.lose(stage.cluster().agent(instance.id()), "terminate");
+    }
+
+    /// The container that was last started on an instance.
+    LocalAgent container(LocalAgent.Spec instance) {
+        return Objects.requireNonNull(containers.get(instance));
+    }
+
+    /// Drains an instance that is to be terminated. Returns when its daemon has ended.
+    ///
+    /// @param stopApplication tells the last application to stop, and doesn't wait for it
+    void drain(LocalAgent.Spec instance, Runnable stopApplication) {
+        forget(instance);
+        stage.announceTermination(container(instance));
+        stopApplication.run();
+        container(instance).stop(template.stopTimeout());
+    }
+
+    /// Ends an instance's container as its shutdown does, and starts the next task.
+    void reboot(LocalAgent.Spec instance) {
+        forget(instance);
+        stage.note("reboot of " + container(instance));
+        container(instance).stop(SHUTDOWN_TIMEOUT);
+        stage.letPass(gap());
+        adopt(stage.restart(container(instance)));
     }
 
     /// Begins a deployment, whose tasks get the stage's variables as they are now.
@@ -91,39 +141,81 @@ final class EcsService implements AutoCloseable {
         return List.copyOf(replaced);
     }
 
+    /// Whether the scheduler takes the task on this instance for healthy.
+    synchronized boolean isHealthy(LocalAgent.Spec instance) {
+        return healthyRevisions.containsKey(instance);
+    }
+
     private void runTasks(LocalAgent first, int firstRevision) {
+        LocalAgent.Spec instance = first.spec();
         try {
-            LocalAgent task = first;
             int started = firstRevision;
             while (true) {
-                watch(task, started);
-                stop(task);
-                Thread.sleep(SHORTEST_GAP.plusMillis(random.nextLong(GAP_SPREAD.toMillis() / SPEED)));
+                runTask(instance, started);
+                markStopped(instance);
+                container(instance).stop(template.stopTimeout());
+                Thread.sleep(gap());
                 started = revision;
-                task = stage.restart(task);
+                containers.put(instance, stage.restart(container(instance)));
             }
         } catch (InterruptedException | AssertionError e) {
-            if (instances.containsKey(first.spec())) {
+            if (instances.containsKey(instance)) {
                 stage.note("ECS gives up on " + first + ": " + e);
             }
         }
     }
 
     /// Returns when the task is to be stopped, or has ended.
+    private void runTask(LocalAgent.Spec instance, int started) throws InterruptedException {
+        while (true) {
+            LocalAgent container = container(instance);
+            Instant began = Instant.now();
+            watch(container, started);
+            if (container.process().isAlive() || !isRestarted(Duration.between(began, Instant.now()))) {
+                return;
+            }
+            Thread.sleep(RESTART_DELAY);
+            stage.note("the restart policy applies to " + container);
+            // A container keeps its task's variables.
+            containers.put(instance, stage.restartAsItWas(container));
+        }
+    }
+
+    private boolean isRestarted(Duration lifetime) {
+        return template.restartAttemptPeriod()
+                .filter(period -> lifetime.compareTo(period) >= 0)
+                .isPresent();
+    }
+
+    private Duration gap() {
+        return pace.shortestGap().plus(upTo(pace.longestGap().minus(pace.shortestGap())));
+    }
+
+    private Duration upTo(Duration longest) {
+        return Duration.ofMillis(random.nextLong(longest.toMillis() + 1));
+    }
+
+    /// Returns when the task is to be stopped, or its container has ended.
     private void watch(LocalAgent task, int started) throws InterruptedException {
         Instant graceEnds = Instant.now().plus(template.startPeriod());
+        Instant nextCheck = Instant.now().plus(template.interval());
         int failures = 0;
         while (task.process().isAlive() && !mayDeploy(task, started)) {
-            Thread.sleep(template.interval());
+            if (Instant.now().isBefore(nextCheck)) {
+                Thread.sleep(TICK);
+                continue;
+            }
             Running.Finished check = stage.cluster().shell(task, template.check());
+            nextCheck = Instant.now().plus(template.interval());
             if (check.exitCode() == 0) {
-                markHealthy(task, started);
+                reportHealthy(task, started);
                 graceEnds = Instant.MIN;
                 failures = 0;
             } else if (Instant.now().isAfter(graceEnds)) {
                 failures++;
             }
             if (failures == template.retries()) {
+                awaitReport();
                 stage.note("ECS replaces " + task + ": " + check.stdout().strip());
                 replaced.add(task);
                 return;
@@ -131,10 +223,20 @@ final class EcsService implements AutoCloseable {
         }
     }
 
-    private synchronized void markHealthy(LocalAgent task, int started) {
-        if (healthyRevisions.put(task.spec(), started) == null) {
-            stage.note("healthy " + task);
+    private void reportHealthy(LocalAgent task, int started) throws InterruptedException {
+        if (!isHealthy(task.spec())) {
+            awaitReport();
+            markHealthy(task, started);
         }
+    }
+
+    private void awaitReport() throws InterruptedException {
+        Thread.sleep(upTo(LONGEST_REPORT.dividedBy(pace.speed())));
+    }
+
+    private synchronized void markHealthy(LocalAgent task, int started) {
+        healthyRevisions.put(task.spec(), started);
+        stage.note("healthy " + task);
     }
 
     /// If so, the task no longer counts as healthy.
@@ -146,13 +248,6 @@ final class EcsService implements AutoCloseable {
         healthyRevisions.remove(task.spec());
         stage.note("the deployment stops " + task);
         return true;
-    }
-
-    private void stop(LocalAgent task) {
-        markStopped(task.spec());
-        if (task.process().isAlive()) {
-            task.stop();
-        }
     }
 
     private synchronized void markStopped(LocalAgent.Spec instance) {

@@ -79,6 +79,11 @@ final class Lookups implements AutoCloseable {
         return isJudged ? List.of(steady, failing) : List.of(steady);
     }
 
+    /// Whether an agent's API finds a healthy instance of the service.
+    static boolean isListed(LocalAgent agent, String service) {
+        return lookUp(agent, Protocol.HTTP, service, true).outcome() == Outcome.RIGHT;
+    }
+
     static Lookup lookUp(LocalAgent client, Protocol protocol, String service, boolean isHealthy) {
         Instant began = Instant.now();
         try {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /// Three servers and clients with ACLs and TLS from variables. The deployments are those of docs/acl.md.
 final class SecureDrill {
@@ -55,6 +56,11 @@ final class SecureDrill {
                     SECURE_FROM_STRICT,
                     SECURE_NEW_TOKEN,
                     SECURE_RESTORED -> playWithoutEcs(scenario);
+            case ECS_CLIENTS -> deployClients(drill -> drill.playWithoutStandby(secret(MANAGEMENT)));
+            case ECS_STANDBY -> deployClients(drill -> drill.playWithStandby(secret(MANAGEMENT)));
+            case ECS_STANDBY_BAD -> deployClients(ClientDeployment::playBadRevision);
+            case ECS_SCALE_IN -> endClient(ClientEnd::scaleIn);
+            case ECS_CLIENT_CRASH -> endClient(ClientEnd::crashHangAndReboot);
             default -> playUnderEcs(scenario);
         }
     }
@@ -100,6 +106,18 @@ final class SecureDrill {
         survivor.stop();
         stage.awaitVoters(stage.restart(survivor), 3);
         requireNoLoss();
+    }
+
+    private void deployClients(Consumer<ClientDeployment> scenario) {
+        try (var drill = new ClientDeployment(stage)) {
+            scenario.accept(drill);
+        }
+    }
+
+    private void endClient(Consumer<ClientEnd> scenario) {
+        try (var clients = new EcsService(stage, LocalAgent.Role.CLIENT)) {
+            scenario.accept(ClientEnd.form(stage, clients));
+        }
     }
 
     private void playUnderEcs(Scenario scenario) {

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Unchecked;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -15,19 +17,32 @@ import java.util.TreeMap;
 ///
 /// @param environment without the variables that name a cluster, since each scenario has its own
 /// @param check the health check's line of shell
+/// @param restartAttemptPeriod for how long a container must have run to be restarted; empty without a `restartPolicy`
 record ServiceTemplate(
         Map<String, String> environment,
         String check,
         Duration interval,
         Duration startPeriod,
         int retries,
+        Duration stopTimeout,
+        Optional<Duration> restartAttemptPeriod,
         int minimumHealthyPercent) {
 
     private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT");
 
     /// Reads the examples that come with a launcher, so that each revision is played with its own.
     static ServiceTemplate of(Path launcher, LocalAgent.Role role) {
-        String name = "docs/examples/" + role.name().toLowerCase(Locale.ROOT);
+        return of(launcher, role.name().toLowerCase(Locale.ROOT));
+    }
+
+    /// That of both services of a client with a standby; empty for a revision without one.
+    static Optional<ServiceTemplate> withStandby(Path launcher) {
+        boolean exists = Files.exists(launcher.resolveSibling("docs/examples/client-standby-task.json"));
+        return exists ? Optional.of(of(launcher, "client-standby")) : Optional.empty();
+    }
+
+    private static ServiceTemplate of(Path launcher, String example) {
+        String name = "docs/examples/" + example;
         JsonNode container = read(launcher.resolveSibling(name + "-task.json")).requiredAt("/containerDefinitions/0");
         JsonNode service = read(launcher.resolveSibling(name + "-service.json"));
 
@@ -45,6 +60,12 @@ record ServiceTemplate(
                 Duration.ofSeconds(check.required("interval").asInt()),
                 Duration.ofSeconds(check.required("startPeriod").asInt()),
                 check.required("retries").asInt(),
+                Duration.ofSeconds(container.required("stopTimeout").asInt()),
+                container
+                        .optional("restartPolicy")
+                        .filter(policy -> policy.required("enabled").asBoolean())
+                        .map(policy -> Duration.ofSeconds(
+                                policy.required("restartAttemptPeriod").asInt())),
                 service.requiredAt("/deploymentConfiguration/minimumHealthyPercent")
                         .asInt());
     }
@@ -53,7 +74,7 @@ record ServiceTemplate(
         return Unchecked.io(() -> new ObjectMapper().readTree(file.toFile()));
     }
 
-    /// The same on a faster clock.
+    /// The same on a faster clock. The stop timeout stays, since it is the time that Consul gets.
     ServiceTemplate fasterBy(int factor) {
         return new ServiceTemplate(
                 environment,
@@ -61,6 +82,8 @@ record ServiceTemplate(
                 interval.dividedBy(factor),
                 startPeriod.dividedBy(factor),
                 retries,
+                stopTimeout,
+                restartAttemptPeriod.map(period -> period.dividedBy(factor)),
                 minimumHealthyPercent);
     }
 

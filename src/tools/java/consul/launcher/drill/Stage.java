@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -330,10 +331,19 @@ final class Stage implements AutoCloseable {
 
     /// Starts the agent again on its instance, after whatever ended it.
     LocalAgent restart(LocalAgent agent) {
+        return restart(agent, () -> start(agent.spec()));
+    }
+
+    /// As above, with the variables that it had.
+    LocalAgent restartAsItWas(LocalAgent agent) {
+        return restart(agent, () -> cluster.start(agent.spec(), agent.environment()));
+    }
+
+    private LocalAgent restart(LocalAgent agent, Supplier<LocalAgent> start) {
         servers.remove(agent);
         agent.kill();
         cluster.ec2().command("start", "id=" + agent.spec().id());
-        LocalAgent again = start(agent.spec());
+        LocalAgent again = start.get();
         if (again.spec().role() == LocalAgent.Role.SERVER) {
             servers.add(again);
         }

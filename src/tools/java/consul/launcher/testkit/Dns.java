@@ -4,16 +4,18 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/// A lookup at an agent's DNS port: one query for an A record by UDP, without a retry (RFC 1035, section 4.1).
+/// A lookup at an agent's DNS port or at a resolver: one query for an A record by UDP, without a retry (RFC 1035,
+/// section 4.1).
 public final class Dns {
 
-    /// Id 1, no flags, one question.
-    private static final byte[] HEADER = {0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0};
+    /// Id 1, recursion desired, one question.
+    private static final byte[] HEADER = {0, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0};
 
     /// The end of the name, type A, class IN.
     private static final byte[] TYPE_A = {0, 0, 1, 0, 1};
@@ -32,16 +34,19 @@ public final class Dns {
     ///
     /// @throws IOException if the agent doesn't answer in time, or with an error
     public static Optional<String> resolve(String service, LocalAgent agent) throws IOException {
+        return resolve(
+                service,
+                new InetSocketAddress(InetAddress.ofLiteral(agent.spec().address()), 8600));
+    }
+
+    /// As above, at any name server.
+    public static Optional<String> resolve(String service, InetSocketAddress server) throws IOException {
         ByteBuffer message = ByteBuffer.allocate(512).put(HEADER);
         for (String label : List.of(service, "service", "consul")) {
             message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
         message.put(TYPE_A);
-        exchange(
-                message.array(),
-                message.position(),
-                InetAddress.ofLiteral(agent.spec().address()));
-
+        exchange(message.array(), message.position(), server);
         int code = message.get(RESPONSE_CODE_AT) & 0x0f;
         if (code != 0 && code != NO_SUCH_NAME) {
             throw new IOException("response code " + code);
@@ -56,10 +61,10 @@ public final class Dns {
     }
 
     /// The response takes the query's place in the buffer.
-    private static void exchange(byte[] buffer, int length, InetAddress agent) throws IOException {
+    private static void exchange(byte[] buffer, int length, InetSocketAddress server) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.connect(agent, 8600);
+            socket.connect(server);
             socket.send(new DatagramPacket(buffer, length));
             socket.receive(new DatagramPacket(buffer, buffer.length));
         }

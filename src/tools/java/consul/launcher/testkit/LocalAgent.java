@@ -9,12 +9,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -223,6 +225,19 @@ public final class LocalAgent {
         stopped = true;
         process.signal("TERM");
         return process.await().exitCode();
+    }
+
+    /// As above, and kills what is left after the timeout. Does nothing to one that has ended.
+    public void stop(Duration timeout) {
+        stopped = true;
+        if (process.isAlive()) {
+            process.signal("TERM");
+            process.onExit()
+                    .thenApply(_ -> true)
+                    .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        process.close();
     }
 
     /// Ends launcher and Consul without a word, as an instance that is gone. Returns when all of it is, and so its
