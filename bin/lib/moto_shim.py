@@ -65,9 +65,9 @@ class Services:
 
     def _update(self, request: Json) -> Json:
         service = self._named(request["service"])
-        fails = service["serviceName"] in self.failing
         configuration = service["deploymentConfiguration"] | request.get("deploymentConfiguration", {})
         service.update(request, deploymentConfiguration=configuration)
+        fails = service["serviceName"] in self.failing
         service["runningCount"] = 0 if fails else service["desiredCount"]
         number = str(len(self.deployments))
         state = "FAILED" if fails else "COMPLETED"
