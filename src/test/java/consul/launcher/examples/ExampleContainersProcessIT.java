@@ -29,7 +29,10 @@ final class ExampleContainersProcessIT {
     @Test
     void allLogWithoutBlocking() {
         for (JsonNode container : containers(_ -> true)) {
-            assertEquals("non-blocking", container.at("/logConfiguration/options/mode").asText(), container::toString);
+            assertEquals(
+                    "non-blocking",
+                    container.at("/logConfiguration/options/mode").asText(),
+                    container::toString);
         }
     }
 
@@ -63,7 +66,9 @@ final class ExampleContainersProcessIT {
         ObjectNode container = (ObjectNode) client.at("/containerDefinitions/0");
         ArrayNode environment = container.withArrayProperty("environment");
         environment.addObject().put("name", "CONSUL_DATA_DIR_WAIT").put("value", "3650d");
-        container.withObjectProperty("healthCheck").set("command", standby.at("/containerDefinitions/0/healthCheck/command"));
+        container
+                .withObjectProperty("healthCheck")
+                .set("command", standby.at("/containerDefinitions/0/healthCheck/command"));
 
         assertEquals(client, standby);
     }
@@ -80,13 +85,15 @@ final class ExampleContainersProcessIT {
     /// A reboot kills containers before they deregister, and the client keeps their services on its volume.
     @Test
     void servicesThatStayCriticalAreRemoved() {
-        for (JsonNode spring : containers(each -> !variable(each, "SPRING_CLOUD_CONSUL_HOST").isEmpty())) {
+        for (JsonNode spring :
+                containers(each -> !variable(each, "SPRING_CLOUD_CONSUL_HOST").isEmpty())) {
             assertEquals("10m", variable(spring, "SPRING_CLOUD_CONSUL_DISCOVERY_HEALTH_CHECK_CRITICAL_TIMEOUT"));
         }
         for (JsonNode registered : containers(each -> each.has("dockerLabels"))) {
             JsonNode labels = registered.get("dockerLabels");
             assertEquals("true", labels.path("SERVICE_8080_CHECK_TCP").asText());
-            assertEquals("10m", labels.path("SERVICE_8080_CHECK_DEREGISTER_AFTER").asText());
+            assertEquals(
+                    "10m", labels.path("SERVICE_8080_CHECK_DEREGISTER_AFTER").asText());
         }
     }
 
@@ -123,7 +130,8 @@ final class ExampleContainersProcessIT {
     }
 
     private static JsonNode task(String file) {
-        return io(() -> new ObjectMapper().readTree(Path.of("docs/examples", file).toFile()));
+        return io(
+                () -> new ObjectMapper().readTree(Path.of("docs/examples", file).toFile()));
     }
 
     private static JsonNode parse(String json) {

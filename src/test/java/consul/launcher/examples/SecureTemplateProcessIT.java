@@ -48,7 +48,8 @@ final class SecureTemplateProcessIT {
         assertEquals(66, policy.path("MinHealthyPercentage").asInt());
     }
 
-    /// CloudFormation deletes a service only after it has updated the other, whose new tasks must still be able to wait.
+    /// CloudFormation deletes a service only after it has updated the other, whose new tasks must still be able to
+    /// wait.
     @Test
     void addsAndRemovesTheStandbyServiceWithoutAnotherChange() {
         ObjectNode with = (ObjectNode) resources(TEMPLATE, "StandbyClient=on");
