@@ -1,0 +1,101 @@
+package consul.launcher.testkit;
+
+import static consul.launcher.testkit.Unchecked.io;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The resolver of one instance on loopback, with the configuration that a `forward-dns.sh` writes. It forwards
+/// `.consul` to the agent at its own address, and resolves no other name. It needs no root.
+///
+/// Today's script needs unbound, which `bin/lib/unbound` provides. That of commit 53bc0e2 needs `dnsmasq` on `PATH`:
+/// `bin/lib/setup dnsmasq:dnsmasq-base`.
+public final class Resolver implements AutoCloseable {
+
+    private static final int PORT = 8653;
+
+    /// The settings of unbound that name the instance's address, user and upstream resolvers.
+    private static final List<String> OF_THE_INSTANCE = List.of("interface:", "username:", "include:");
+
+    private final InetSocketAddress address;
+    private final Running program;
+
+    private Resolver(String address, Running program) {
+        this.address = new InetSocketAddress(InetAddress.ofLiteral(address), PORT);
+        this.program = program;
+    }
+
+    /// Returns when it listens.
+    ///
+    /// @param address the agent's address, on loopback
+    /// @param directory gets the configuration and `resolver.log`
+    public static Resolver start(Path script, String address, Path directory) {
+        String text = io(() -> Files.readString(script));
+        Path file = io(() -> Files.createDirectories(directory)).toAbsolutePath().resolve("resolver.conf");
+        Path log = file.resolveSibling("resolver.log");
+        io(() -> Files.deleteIfExists(log));
+        Command command = text.contains("dnsmasq") ? dnsmasq(text, address, file) : unbound(text, address, file);
+
+        Running program = command.to(log).start();
+        try {
+            Eventually.until(
+                    () -> "the resolver's start: " + Unchecked.read(log),
+                    () -> Unchecked.read(log).matches("(?s).*(start of service|started, version).*"));
+        } catch (AssertionError e) {
+            program.close();
+            throw e;
+        }
+        return new Resolver(address, program);
+    }
+
+    private static Command unbound(String script, String address, Path file) {
+        String settings = hereDocument(script, "server:", OF_THE_INSTANCE).replace("127.0.0.1@", address + "@");
+        // Without a zone for all other names, unbound would ask the internet's root servers. Port 1 is closed.
+        String here = """
+                server:
+                    interface: %1$s@%2$d
+                    username: ""
+                forward-zone:
+                    name: "."
+                    forward-addr: %1$s@1
+                """.formatted(address, PORT);
+        io(() -> Files.writeString(file, settings + here));
+        String unbound = Command.of("bin/lib/unbound")
+                .allowingDownloads()
+                .run()
+                .exits(0)
+                .stdout()
+                .strip();
+        return Command.of(unbound, "-dd", "-p", "-c", file);
+    }
+
+    private static Command dnsmasq(String script, String address, Path file) {
+        String settings = hereDocument(script, "server=", List.of("resolv-file="));
+        io(() -> Files.writeString(file, settings.replace("127.0.0.1#", address + "#")));
+        List<String> here = List.of("--listen-address=" + address, "--port=" + PORT, "--bind-interfaces");
+        return Command.of("dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "--conf-file=" + file, here);
+    }
+
+    /// The script's lines from the first that begins with `first` up to `END`, but for those of some settings.
+    private static String hereDocument(String script, String first, List<String> without) {
+        return script.lines()
+                .dropWhile(line -> !line.startsWith(first))
+                .takeWhile(line -> !line.equals("END"))
+                .filter(line -> without.stream().noneMatch(line.strip()::startsWith))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /// Where it answers, by UDP and TCP.
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    @Override
+    public void close() {
+        program.close();
+    }
+}
