@@ -141,7 +141,8 @@ final class ForwardDnsConsulIT {
         startWithWeb();
         try (Running engine = instance.command("dockerd", "--data-root=/run/data", "--storage-driver=vfs")
                 .start()) {
-            Eventually.until(engine::toString, () -> !instance.output("docker", "ps").isEmpty());
+            Eventually.until(
+                    engine::toString, () -> !instance.output("docker", "ps").isEmpty());
             instance.shell("tar -c -C '%s' musl | docker import - lookup".formatted(programs));
             List<String> lookup = List.of("docker", "run", "--rm", "--network=bridge", "lookup", "/musl");
 
@@ -240,7 +241,9 @@ final class ForwardDnsConsulIT {
         Running other = instance.command(RealConsul.find().binary(), "agent", "-dev", "-dns-port=53")
                 .with("CHECKPOINT_DISABLE", "1")
                 .start();
-        Eventually.until(other::toString, () -> !instance.output("ss", "-Hlun", "sport = 53").isEmpty());
+        Eventually.until(
+                other::toString,
+                () -> !instance.output("ss", "-Hlun", "sport = 53").isEmpty());
 
         assertFailsHarmlessly(instance.userData(USERS_LINE));
     }

@@ -35,7 +35,8 @@ public final class Resolver implements AutoCloseable {
     /// @param directory gets the configuration and `resolver.log`
     public static Resolver start(Path script, String address, Path directory) {
         String text = io(() -> Files.readString(script));
-        Path file = io(() -> Files.createDirectories(directory)).toAbsolutePath().resolve("resolver.conf");
+        Path file =
+                io(() -> Files.createDirectories(directory)).toAbsolutePath().resolve("resolver.conf");
         Path log = file.resolveSibling("resolver.log");
         io(() -> Files.deleteIfExists(log));
         Command command = text.contains("dnsmasq") ? dnsmasq(text, address, file) : unbound(text, address, file);
