@@ -11,10 +11,12 @@ locals {
 
   agents = toset(["server", "client"])
 
+  # The task definitions, each with the agent whose roles, secrets and settings it has.
+  tasks = merge({ server = "server", client = "client" }, var.standby_client ? { client-standby = "client" } : {})
+
   # Limits, health checks, volumes and timeouts are those of the documented task definitions, of which these are copies.
-  example_files      = { server = "server-task.json", client = var.standby_client ? "client-standby-task.json" : "client-task.json" }
-  example_tasks      = { for agent, name in local.example_files : agent => jsondecode(file("${path.module}/tasks/${name}")) }
-  example_containers = { for agent, task in local.example_tasks : agent => one(task.containerDefinitions) }
+  example_tasks      = { for task in keys(local.tasks) : task => jsondecode(file("${path.module}/tasks/${task}-task.json")) }
+  example_containers = { for task, definition in local.example_tasks : task => one(definition.containerDefinitions) }
 
   command = {
     server = concat(["agent", "-server", "-datacenter=${var.datacenter}"], local.prometheus_flags)
@@ -48,11 +50,10 @@ locals {
   recovery_environment = local.recovers_by_itself ? { CONSUL_QUORUM_RECOVERY_MAX_LOSS = "5m" } : {}
 
   example_environment = {
-    for agent, container in local.example_containers : agent => { for pair in container.environment : pair.name => pair.value }
+    for task, container in local.example_containers : task => { for pair in container.environment : pair.name => pair.value }
   }
   environment = {
     server = merge(
-      local.example_environment.server,
       local.common_environment,
       local.server_environment,
       local.snapshot_environment,
@@ -60,7 +61,7 @@ locals {
       local.status_environment,
       local.chosen_environment,
     )
-    client = merge(local.example_environment.client, local.common_environment, var.client_environment)
+    client = merge(local.common_environment, var.client_environment)
   }
 
   client_cluster_arn = var.existing_cluster == null ? aws_ecs_cluster.client[0].arn : var.existing_cluster.arn
@@ -108,13 +109,13 @@ resource "aws_cloudwatch_log_group" "agent" {
 }
 
 resource "aws_ecs_task_definition" "agent" {
-  for_each = local.agents
+  for_each = local.tasks
 
   family                   = "${var.name}-${each.key}"
   network_mode             = local.example_tasks[each.key].networkMode
   requires_compatibilities = local.example_tasks[each.key].requiresCompatibilities
-  task_role_arn            = aws_iam_role.task[each.key].arn
-  execution_role_arn       = aws_iam_role.execution[each.key].arn
+  task_role_arn            = aws_iam_role.task[each.value].arn
+  execution_role_arn       = aws_iam_role.execution[each.value].arn
   tags                     = var.tags
 
   # Earlier revisions are the way back.
@@ -122,14 +123,14 @@ resource "aws_ecs_task_definition" "agent" {
 
   container_definitions = jsonencode([merge(local.example_containers[each.key], {
     image       = var.image
-    command     = local.command[each.key]
-    memory      = coalesce(local.memory[each.key], local.example_containers[each.key].memory)
-    environment = [for name, value in local.environment[each.key] : { name = name, value = value }]
-    secrets     = [for key in local.secrets_of[each.key] : { name = local.secrets[key].variable, valueFrom = local.secret_sources[key] }]
+    command     = local.command[each.value]
+    memory      = coalesce(local.memory[each.value], local.example_containers[each.key].memory)
+    environment = [for name, value in merge(local.example_environment[each.key], local.environment[each.value]) : { name = name, value = value }]
+    secrets     = [for key in local.secrets_of[each.value] : { name = local.secrets[key].variable, valueFrom = local.secret_sources[key] }]
     logConfiguration = {
       logDriver = "awslogs"
       options = merge(local.example_containers[each.key].logConfiguration.options, {
-        awslogs-group         = aws_cloudwatch_log_group.agent[each.key].name
+        awslogs-group         = aws_cloudwatch_log_group.agent[each.value].name
         awslogs-region        = local.region
         awslogs-stream-prefix = each.key
       })
@@ -211,7 +212,7 @@ resource "aws_ecs_service" "client" {
   deployment_minimum_healthy_percent = coalesce(var.client_minimum_healthy_percent, local.client_percent)
   tags                               = var.tags
 
-  # The standby's deployment begins only after this one has succeeded.
+  # The standby gets a revision only after it has worked here.
   wait_for_steady_state = var.standby_client
 
   timeouts {
@@ -222,20 +223,20 @@ resource "aws_ecs_service" "client" {
   depends_on = [aws_ecs_service.server]
 }
 
-# A second task on each instance. The two swap roles: whichever holds the data directory runs Consul, and the other waits.
+# A second task on each instance, which runs Consul while the first is away.
 resource "aws_ecs_service" "standby_client" {
   count = var.standby_client ? 1 : 0
 
   name                               = "${var.name}-client-standby"
   cluster                            = local.client_cluster_arn
-  task_definition                    = aws_ecs_task_definition.agent["client"].arn
+  task_definition                    = aws_ecs_task_definition.agent["client-standby"].arn
   scheduling_strategy                = "DAEMON"
   launch_type                        = "EC2"
   propagate_tags                     = "SERVICE"
   deployment_minimum_healthy_percent = aws_ecs_service.client.deployment_minimum_healthy_percent
   tags                               = var.tags
 
-  # A new revision first runs Consul in this deployment, since the first service's new tasks only wait. A bad one fails here.
+  # The next apply may deploy the clients again, which needs their standby.
   wait_for_steady_state = true
 
   timeouts {
@@ -243,6 +244,5 @@ resource "aws_ecs_service" "standby_client" {
     update = "60m"
   }
 
-  # Also the order of removal: this service is gone before the first gets tasks that can't wait.
   depends_on = [aws_ecs_service.client]
 }

@@ -162,11 +162,6 @@ variable "standby_client" {
   nullable    = false
 
   validation {
-    condition     = !(var.standby_client && contains(keys(var.client_environment), "CONSUL_DATA_DIR_WAIT"))
-    error_message = "A standby client waits without an end: remove CONSUL_DATA_DIR_WAIT from client_environment."
-  }
-
-  validation {
     condition     = !(var.standby_client && strcontains(lower(lookup(var.client_environment, "CONSUL_LAUNCHER_MODE", "")), "exec"))
     error_message = "A standby client doesn't work in exec mode: remove CONSUL_LAUNCHER_MODE from client_environment."
   }

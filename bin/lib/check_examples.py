@@ -82,7 +82,6 @@ ECS_STOP_TIMEOUT = 30
 RESTART_PERIOD = (60, 1800)
 # What a client with CONSUL_LEAVE=with-instance keeps of CONSUL_STOP_TIMEOUT for leaving.
 TIME_TO_LEAVE = 10
-STANDBY_WAIT = "3650d"
 # ECS replaces a task that is unhealthy. Without a leader all agents are, and replacing them makes it worse: an election and
 # a quorum recovery must fit in.
 LEADERLESS = 300
@@ -307,8 +306,7 @@ def declared(directory, set_ups=({},)):
                         # Services refer to it by its logical name.
                         tasks[f"{file.name}: {name}"] = properties | {"family": name}
                     elif resource["Type"] == "AWS::ECS::Service":
-                        order = {"logicalName": name, "dependsOn": as_list(resource.get("DependsOn", []))}
-                        services.append((f"{file.name}: {name}", properties | order))
+                        services.append((f"{file.name}: {name}", properties))
                     elif resource["Type"] == "AWS::AutoScaling::AutoScalingGroup":
                         tags += [f"{tag['key']}={tag['value']}" for tag in properties.get("tags", []) if tag["propagateAtLaunch"]]
                 groups.append((tasks, services, tags))
@@ -413,62 +411,31 @@ def together(directory):
                     if role and where.endswith(".json"):
                         readable_secrets(where, container, role)
         for where, service in services:
-            # The task definition of a-service.json is in a-task.json, which a copy may lack. Two files may have one family.
-            own = where.replace("-service", "-task")
-            of_family = [name for name, definition in tasks.items() if definition["family"] == family(service)]
-            if not of_family:
-                if own in files or not where.endswith(".json"):
-                    mistakes.append(f"{where}: no example has the task definition {family(service)}")
-                continue
-            task = own if own in of_family else of_family[-1]
-            with checking(where):
-                one_service(where, service, tasks[task])
-                if is_standby(service):
-                    standby_task(task, tasks[task])
-                    standby_order(where, service, services)
+            # A family may be named by its ARN, and with a revision.
+            family = str(service.get("taskDefinition")).rpartition("/")[2].partition(":")[0]
+            # The task definition of a-service.json is in a-task.json, which a copy may lack.
+            task_is_there = not where.endswith(".json") or where.replace("-service", "-task") in files
+            of_family = [definition for definition in tasks.values() if definition["family"] == family]
+            if of_family:
+                with checking(where):
+                    one_service(where, service, of_family[-1])
+            elif task_is_there:
+                mistakes.append(f"{where}: no example has the task definition {family}")
         one_cluster(tasks, tags)
 
 
-def family(service):
-    """A service may name it by its ARN, and with a revision."""
-    return str(service.get("taskDefinition")).rpartition("/")[2].partition(":")[0]
-
-
-def is_standby(service):
-    """By the names that the examples give the second service of clients."""
-    return str(service.get("serviceName")).endswith("-client-standby") or service.get("logicalName") == "StandbyClientService"
-
-
-def standby_task(task, definition):
-    """Two tasks of this definition share an instance, and one of them waits."""
+def standby(where, definition, container):
+    """A standby shares its instance and its data directory with the ordinary client."""
+    check = " ".join(container.get("healthCheck", {}).get("command", []))
+    if "consul-launcher ready ||" not in check:
+        mistakes.append(f"{where}: the standby is never healthy: check with 'consul-launcher ready || consul-launcher health'")
+    if container.get("portMappings"):
+        mistakes.append(f"{where}: ECS places no second task with the same ports on an instance: remove portMappings")
     on_host = [volume["name"] for volume in definition.get("volumes", []) if volume.get("host", {}).get("sourcePath")]
-    for container in filter(is_agent, definition["containerDefinitions"]):
-        where = f"{task}: {container['name']}"
-        environment = variables(container)
-        if seconds(environment.get("CONSUL_DATA_DIR_WAIT", "0")) < seconds(STANDBY_WAIT):
-            mistakes.append(f"{where}: the standby would give up waiting: set CONSUL_DATA_DIR_WAIT to {STANDBY_WAIT}")
-        if "exec" in environment.get("CONSUL_LAUNCHER_MODE", "").lower():
-            mistakes.append(f"{where}: a standby works with a supervised Consul, and not in exec mode")
-        check = " ".join(container.get("healthCheck", {}).get("command", []))
-        if "consul-launcher ready ||" not in check:
-            mistakes.append(f"{where}: the standby is never healthy: check with 'consul-launcher ready || consul-launcher health'")
-        if container.get("portMappings"):
-            mistakes.append(f"{where}: ECS places no second task with the same ports on an instance: remove portMappings")
-        if data_volume(container) not in on_host:
-            mistakes.append(f"{where}: both tasks need a volume with the same sourcePath at /consul/data, where the lock is")
-
-
-def standby_order(where, standby, services):
-    """A bad revision first runs Consul in the standby's deployment, which must be the later one, and stop as early."""
-    percent = standby["deploymentConfiguration"]["minimumHealthyPercent"]
-    for other, first in services:
-        if first is standby or family(first) != family(standby):
-            continue
-        of_first = first["deploymentConfiguration"]["minimumHealthyPercent"]
-        if percent < of_first:
-            mistakes.append(f"{where}: minimumHealthyPercent is {percent}, below the {of_first} of {other}")
-        if "logicalName" in first and first["logicalName"] not in standby["dependsOn"]:
-            mistakes.append(f"{where}: both services would be deployed at once: it needs DependsOn: {first['logicalName']}")
+    if data_volume(container) not in on_host:
+        mistakes.append(f"{where}: both tasks need a volume with the same sourcePath at /consul/data, where the lock is")
+    if not restarts_after_success(container):
+        mistakes.append(f"{where}: a standby ends each time it hands back, so it needs a restartPolicy")
 
 
 def data_volume(container):
@@ -538,6 +505,8 @@ def one_container(where, definition, container):
         if name not in FLAGS:
             mistakes.append(f"{where}: Consul has no flag -{name}{meant(name, FLAGS, '-')}")
     environment = variables(container)
+    if environment.get("CONSUL_STANDBY", "").lower() == "true":
+        standby(where, definition, container)
     own = environment.get("CONSUL_STOP_TIMEOUT", DEFAULT_STOP_TIMEOUT)
     if seconds(own) >= stop:
         mistakes.append(f"{where}: CONSUL_STOP_TIMEOUT {own} is not below stopTimeout {stop}")

@@ -28,8 +28,6 @@ class Services:
 
     def __init__(self) -> None:
         self.failing: set[str] = set()
-        # Each action that has changed a service, with that service's name.
-        self.changes: list[tuple[str, str]] = []
         self.running_servers = 0
         self.by_name: dict[str, Json] = {}
         self.deployments: dict[str, Json] = {}
@@ -44,12 +42,7 @@ class Services:
             "ListServiceDeployments": self._list_deployments,
             "DescribeServiceDeployments": self._describe_deployments,
         }
-        if action not in actions:
-            return None
-        answer = actions[action](request)
-        if "service" in answer:
-            self.changes.append((action, answer["service"]["serviceName"]))
-        return answer
+        return actions[action](request) if action in actions else None
 
     def _create(self, request: Json) -> Json:
         name = request["serviceName"]

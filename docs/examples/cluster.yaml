@@ -34,9 +34,9 @@ Parameters:
     Description: The share of clients that stays in a deployment. Take 90 from 10 instances on, 75 from 4, 50 from 2, and 0 for one
   StandbyClient:
     Type: String
-    AllowedValues: ["off", "task-only", "on"]
+    AllowedValues: ["off", "on"]
     Default: "off"
-    Description: A second client on each instance, which takes over when the first stops. A running stack takes task-only between off and on, both ways. Needs an image newer than 0.3.0
+    Description: A second client on each instance, which takes over when the first stops. Needs an image newer than 0.3.0
   QuorumRecovery:
     Type: String
     AllowedValues: ["advise", "auto", "off"]
@@ -97,8 +97,6 @@ Conditions:
   KeepsSnapshots: {"Fn::Equals": [{Ref: Snapshots}, "on"]}
   RecoversByItself: {"Fn::Equals": [{Ref: QuorumRecovery}, auto]}
   HasStandbyClient: {"Fn::Equals": [{Ref: StandbyClient}, "on"]}
-  # CloudFormation deletes the second service only after it has deployed the first, so the task outlasts it by one update.
-  HasStandbyTask: {"Fn::Not": [{"Fn::Equals": [{Ref: StandbyClient}, "off"]}]}
   HasAlarms: {"Fn::Not": [{"Fn::Equals": [{Ref: AlarmTopic}, ""]}]}
   HasAcl: {"Fn::Not": [{"Fn::Equals": [{Ref: Acl}, "off"]}]}
   ServersHaveTls: {"Fn::Not": [{"Fn::Equals": [{Ref: Tls}, "off"]}]}
@@ -489,7 +487,6 @@ Resources:
             - {Name: CONSUL_LEAVE, Value: with-instance}
             - {Name: CONSUL_RECONNECT_TIMEOUT, Value: 15m}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 50s}
-            - "Fn::If": [HasStandbyTask, {Name: CONSUL_DATA_DIR_WAIT, Value: 3650d}, {Ref: "AWS::NoValue"}]
             - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
           Secrets:
             - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
@@ -503,14 +500,8 @@ Resources:
           # At a scale-in the client outlasts its applications, which get 30 s by default.
           StopTimeout: 60
           RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
-          # A task that waits has no agent of its own, and passes while the other task's agent is ready.
           HealthCheck:
-            Command:
-              - CMD-SHELL
-              - "Fn::If":
-                  - HasStandbyTask
-                  - "consul-launcher ready || consul-launcher health"
-                  - "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"
+            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
             Interval: 30
             Timeout: 25
             Retries: 10
@@ -536,14 +527,67 @@ Resources:
       PlacementConstraints:
         - {Type: memberOf, Expression: "attribute:consul not_exists"}
 
-  # Deployed only once the first is steady, so that the two tasks of an instance are never replaced at the same time.
+  # ClientTask with CONSUL_STANDBY, and with a check that passes while the other task's agent is ready.
+  StandbyClientTask:
+    Type: AWS::ECS::TaskDefinition
+    Condition: HasStandbyClient
+    UpdateReplacePolicy: Retain
+    Properties:
+      Family: consul-client-standby
+      NetworkMode: host
+      RequiresCompatibilities: [EC2]
+      TaskRoleArn: {"Fn::GetAtt": [ClientRole, Arn]}
+      ExecutionRoleArn: {"Fn::GetAtt": [ExecutionRole, Arn]}
+      Volumes:
+        - {Name: data, Host: {SourcePath: /var/lib/consul}}
+      ContainerDefinitions:
+        - Name: consul
+          Image: {Ref: Image}
+          Memory: 256
+          Command: [agent]
+          Environment:
+            - {Name: TAG_KEY, Value: consul-cluster}
+            - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
+            - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
+            - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
+            - {Name: CONSUL_LEAVE, Value: with-instance}
+            - {Name: CONSUL_RECONNECT_TIMEOUT, Value: 15m}
+            - {Name: CONSUL_STOP_TIMEOUT, Value: 50s}
+            - {Name: CONSUL_STANDBY, Value: "true"}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_POLICY, Value: {Ref: Acl}}, {Ref: "AWS::NoValue"}]
+          Secrets:
+            - {Name: CONSUL_ENCRYPT, ValueFrom: {Ref: GossipKey}}
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_AGENT_TOKEN, ValueFrom: {Ref: AgentToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [HasAcl, {Name: CONSUL_ACL_DEFAULT_TOKEN, ValueFrom: {Ref: DefaultToken}}, {Ref: "AWS::NoValue"}]
+            - "Fn::If": [ClientsHaveTls, {Name: CONSUL_TLS_CA, ValueFrom: {Ref: TlsCaSecret}}, {Ref: "AWS::NoValue"}]
+          MountPoints:
+            - {SourceVolume: data, ContainerPath: /consul/data}
+          Ulimits:
+            - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
+          StopTimeout: 60
+          RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
+          HealthCheck:
+            Command: [CMD-SHELL, "consul-launcher ready || consul-launcher health"]
+            Interval: 30
+            Timeout: 25
+            Retries: 10
+            StartPeriod: 300
+          LogConfiguration:
+            LogDriver: awslogs
+            Options:
+              awslogs-group: {Ref: Logs}
+              awslogs-region: {Ref: "AWS::Region"}
+              awslogs-stream-prefix: client-standby
+              mode: non-blocking
+
+  # Deployed only once the first is steady, so that it gets no revision that hasn't worked there.
   StandbyClientService:
     Type: AWS::ECS::Service
     Condition: HasStandbyClient
     DependsOn: ClientService
     Properties:
       Cluster: {Ref: Cluster}
-      TaskDefinition: {Ref: ClientTask}
+      TaskDefinition: {Ref: StandbyClientTask}
       SchedulingStrategy: DAEMON
       LaunchType: EC2
       DeploymentConfiguration: {MinimumHealthyPercent: {Ref: ClientMinimumHealthyPercent}, MaximumPercent: 100}

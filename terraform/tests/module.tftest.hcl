@@ -96,11 +96,6 @@ run "there_is_no_standby_client_by_default" {
   }
 
   assert {
-    condition     = !can(local.environment.client.CONSUL_DATA_DIR_WAIT)
-    error_message = "A single client must not wait for years."
-  }
-
-  assert {
     condition = alltrue([
       for task in aws_ecs_task_definition.agent : jsondecode(task.container_definitions)[0].logConfiguration.options.mode == "non-blocking"
     ])
@@ -117,9 +112,9 @@ run "a_standby_client_is_deployed_like_the_first" {
   assert {
     condition = alltrue([
       for service in [aws_ecs_service.client, aws_ecs_service.standby_client[0]] :
-      service.task_definition == aws_ecs_task_definition.agent["client"].arn && service.scheduling_strategy == "DAEMON"
+      service.scheduling_strategy == "DAEMON"
     ])
-    error_message = "Both services must run the clients' task on each instance."
+    error_message = "Both services must run a task on each instance."
   }
 
   assert {
@@ -131,25 +126,16 @@ run "a_standby_client_is_deployed_like_the_first" {
   }
 
   assert {
-    condition     = local.environment.client.CONSUL_DATA_DIR_WAIT == "3650d"
-    error_message = "The second task must wait for the data directory."
+    condition = [
+      for name, task in aws_ecs_task_definition.agent : name if strcontains(task.container_definitions, "CONSUL_STANDBY")
+    ] == ["client-standby"]
+    error_message = "Only the second task must be a standby."
   }
 
   assert {
-    condition     = startswith(jsondecode(aws_ecs_task_definition.agent["client"].container_definitions)[0].healthCheck.command[1], "consul-launcher ready ||")
+    condition     = startswith(jsondecode(aws_ecs_task_definition.agent["client-standby"].container_definitions)[0].healthCheck.command[1], "consul-launcher ready ||")
     error_message = "The waiting task must be healthy."
   }
-}
-
-run "a_standby_client_that_cannot_wait_is_refused" {
-  command = plan
-
-  variables {
-    standby_client     = true
-    client_environment = { CONSUL_DATA_DIR_WAIT = "10m" }
-  }
-
-  expect_failures = [var.standby_client]
 }
 
 run "a_standby_client_in_exec_mode_is_refused" {

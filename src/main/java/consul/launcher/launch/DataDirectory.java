@@ -7,7 +7,7 @@ import consul.launcher.context.AgentLocator;
 import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.NewServerMark;
-import consul.launcher.datadir.PauseLock;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.files.FileErrors;
 import consul.launcher.log.Docs;
@@ -78,7 +78,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             lockSettled = true;
         }
-        if (new PauseLock(data).isHeld()) {
+        if (LockFile.pause(data).isHeld()) {
             return Optional.of(inUseBy("the operator of an earlier launcher"));
         }
         Optional<String> agent = runningAgent();
@@ -87,6 +87,10 @@ public final class DataDirectory implements AutoCloseable {
         }
         return RaftStoreLock.lockedFile(data, context.runner())
                 .map(file -> inUseBy("a server in another container (it has locked " + file + ")"));
+    }
+
+    LockFile handBackRequest() {
+        return LockFile.handBack(data);
     }
 
     private String inUseBy(String holder) {

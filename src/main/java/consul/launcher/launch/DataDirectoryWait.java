@@ -1,5 +1,7 @@
 package consul.launcher.launch;
 
+import consul.launcher.settings.ContainerSettings;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.context.LaunchException;
 import consul.launcher.log.Log;
 import java.time.Duration;
@@ -10,7 +12,7 @@ import java.util.Optional;
 ///
 /// The old task's ready file stays too, and answers the new task's health check. A deployment depends on that: it
 /// stops the old task only when the new one is healthy.
-record DataDirectoryWait(Duration limit, Log log) {
+record DataDirectoryWait(ContainerSettings settings, Log log) {
 
     /// Time between two checks. Short, since no agent runs from the old task's end to the next check.
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -18,12 +20,34 @@ record DataDirectoryWait(Duration limit, Log log) {
     /// @param meanwhile runs between two checks
     /// @throws LaunchException if the directory is still in use when the time is over
     void untilFree(DataDirectory data, Runnable meanwhile) {
-        long start = System.nanoTime();
         Optional<String> conflict = data.claim();
-        if (conflict.isPresent() && limit.isPositive()) {
-            log.warn(conflict.get() + ": waiting up to " + limit.toSeconds()
-                    + " s for it to end (CONSUL_DATA_DIR_WAIT)");
+        if (conflict.isEmpty()) {
+            return;
         }
+        if (settings.isStandby()) {
+            log.info(conflict.get() + ": this standby waits for it to end");
+            while (data.claim().isPresent()) {
+                meanwhile.run();
+                pause();
+            }
+            return;
+        }
+        LockFile request = data.handBackRequest();
+        try {
+            waitUpToLimit(data, conflict.get(), request, meanwhile);
+        } finally {
+            request.release();
+        }
+    }
+
+    private void waitUpToLimit(DataDirectory data, String firstConflict, LockFile request, Runnable meanwhile) {
+        Duration limit = settings.dataDirectoryWait();
+        if (limit.isPositive()) {
+            log.warn(firstConflict + ": waiting up to " + limit.toSeconds() + " s for it to end (CONSUL_DATA_DIR_WAIT)");
+        }
+        long start = System.nanoTime();
+        Optional<String> conflict = Optional.of(firstConflict);
+        boolean hasAsked = false;
         while (conflict.isPresent()) {
             if (System.nanoTime() - start >= limit.toNanos()) {
                 throw new LaunchException(
@@ -32,6 +56,9 @@ record DataDirectoryWait(Duration limit, Log log) {
                                 + ": stop that one, or give this agent another data directory (CONSUL_DATA_DIR)");
             }
             meanwhile.run();
+            if (!hasAsked && request.exists()) {
+                hasAsked = request.tryTake();
+            }
             pause();
             conflict = data.claim();
         }

@@ -36,13 +36,13 @@ public final class RunCommand {
     private final LauncherContext context;
     private final Environment environment;
     private final Log log;
-    private final Standby standby;
+    private final Takeover takeover;
 
     public RunCommand(LauncherContext context) {
         this.context = context;
         this.environment = context.settings().environment();
         this.log = context.log();
-        this.standby = new Standby(context);
+        this.takeover = new Takeover(context);
     }
 
     /// Runs the command as a child and returns its exit code.
@@ -56,7 +56,7 @@ public final class RunCommand {
                     return supervise(plan, watch(plan, data));
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
-                waitUntilFree(data, () -> standby.poll(plan));
+                waitUntilFree(data, () -> takeover.poll(plan));
             }
         }
     }
@@ -104,7 +104,7 @@ public final class RunCommand {
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
         log.setJson(LogFormat.isJson(arguments, context.settings().container()));
-        return standby.planner().plan(arguments).orThrow();
+        return takeover.planner().plan(arguments).orThrow();
     }
 
     private DataDirectory dataDirectory(LaunchPlan plan) {
@@ -148,7 +148,7 @@ public final class RunCommand {
     }
 
     private void waitUntilFree(DataDirectory data, Runnable meanwhile) {
-        new DataDirectoryWait(context.settings().container().dataDirectoryWait(), log).untilFree(data, meanwhile);
+        new DataDirectoryWait(context.settings().container(), log).untilFree(data, meanwhile);
     }
 
     private SupervisorListener watch(LaunchPlan plan, DataDirectory data) {
@@ -171,6 +171,9 @@ public final class RunCommand {
         Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
         var supervisor = new Supervisor(consul, options, watch, new SecretRenewal(plan, context)::run, log);
+        if (context.settings().container().isStandby() && plan.keepsData()) {
+            new Standby(plan.dataDirectory(), log).handBackOnRequest(supervisor);
+        }
         int exitCode = supervisor.run();
         new StopNote(plan, log).write(supervisor.stopSignal(), exitCode);
         return exitCode;

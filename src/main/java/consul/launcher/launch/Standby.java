@@ -1,78 +1,37 @@
 package consul.launcher.launch;
 
-import consul.launcher.command.AgentRole;
-import consul.launcher.consul.ApiAnswer;
-import consul.launcher.consul.ConsulClient;
-import consul.launcher.consul.Member;
-import consul.launcher.context.AgentLocator;
-import consul.launcher.context.LauncherContext;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.log.Log;
-import consul.launcher.metadata.IdentityField;
-import consul.launcher.metadata.IdentityLookup;
-import consul.launcher.plan.LaunchPlan;
-import consul.launcher.plan.LaunchPlanner;
-import consul.launcher.settings.ConsulApiSettings;
-import consul.launcher.settings.MetadataSettings;
-import consul.launcher.tls.TlsException;
+import consul.launcher.process.Supervisor;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
-/// What a launcher remembers while it waits for the data directory, so that its takeover needs no answer from the ECS
-/// agent. That agent serves the task's metadata, and also the credentials for the search by tag.
-final class Standby {
+/// The rule of `CONSUL_STANDBY`: its agent runs only while no other launcher wants the data directory.
+///
+/// So a new revision has to prove itself in the ordinary task, as it does without a standby, and the standby is only
+/// given one that has.
+record Standby(Path data, Log log) {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /// Short, since the lock isn't tried meanwhile.
-    private static final Duration API_TIMEOUT = Duration.ofMillis(500);
-
-    private final LauncherContext context;
-    private final Log changes;
-    private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
-
-    private List<String> servers = List.of();
-    private Instant nextPoll = Instant.MIN;
-
-    Standby(LauncherContext context) {
-        this.context = context;
-        this.changes = context.log().withoutRepetitions();
+    /// Stops the agent as soon as another launcher waits. The container ends then, and is restarted to wait again.
+    void handBackOnRequest(Supervisor supervisor) {
+        LockFile request = LockFile.handBack(data);
+        // Creates the file. A waiting launcher creates none, since it changes nothing beside a running agent.
+        request.tryTake();
+        request.release();
+        Thread.ofPlatform().daemon().name("standby").start(() -> watch(request, supervisor));
     }
 
-    /// A planner that uses all that is known by now.
-    LaunchPlanner planner() {
-        return new LaunchPlanner(context, this::identity, servers);
-    }
-
-    private IdentityLookup.Result identity(MetadataSettings settings, Set<IdentityField> wanted) {
-        return identities.computeIfAbsent(wanted, _ -> context.metadata().find(settings, wanted));
-    }
-
-    /// Asks the running client for its servers, if that is due. With TLS a client has no API until it has found one.
-    void poll(LaunchPlan plan) {
-        boolean needsServers = plan.role().equals(Optional.of(AgentRole.CLIENT))
-                && plan.discovery().searchesByTag();
-        Instant now = context.clock().instant();
-        if (!needsServers || now.isBefore(nextPoll)) {
-            return;
-        }
-        nextPoll = now.plus(INTERVAL);
-        if (askForPeers(plan) instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty()) {
-            servers = peers.stream().map(Member::host).sorted().toList();
-            changes.info("the servers for a takeover are " + String.join(", ", servers));
-        }
-    }
-
-    private ApiAnswer<List<String>> askForPeers(LaunchPlan plan) {
-        ConsulApiSettings api = context.settings().consulApi();
+    private void watch(LockFile request, Supervisor supervisor) {
         try {
-            return new ConsulClient(AgentLocator.api(api, List.of(plan.agentArguments())), api, API_TIMEOUT).peers();
-        } catch (TlsException e) {
-            return new ApiAnswer.Unreachable<>(String.valueOf(e.getMessage()), /* sent= */ false);
+            while (!request.isHeld()) {
+                Thread.sleep(INTERVAL);
+            }
+            log.info("another launcher waits for the data directory, so this standby hands it back and ends");
+            supervisor.stop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

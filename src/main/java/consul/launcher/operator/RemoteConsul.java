@@ -1,12 +1,12 @@
 package consul.launcher.operator;
 
-import consul.launcher.datadir.PauseLock;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.protocol.ConsulControl;
 import consul.launcher.protocol.Message;
 import java.io.IOException;
 
 /// Consul's process, which belongs to the launcher. The lock is held from before the stop until after the start.
-record RemoteConsul(LauncherLink launcher, PauseLock lock) implements ConsulControl {
+record RemoteConsul(LauncherLink launcher, LockFile lock) implements ConsulControl {
 
     @Override
     public void stop() throws IOException {

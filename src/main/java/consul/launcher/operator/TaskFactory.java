@@ -4,7 +4,7 @@ import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
 import consul.launcher.context.AgentLocator;
-import consul.launcher.datadir.PauseLock;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
 import consul.launcher.metadata.Identity;
@@ -107,7 +107,7 @@ final class TaskFactory {
     }
 
     private ConsulControl consul() {
-        return new RemoteConsul(launcher, new PauseLock(files.data()));
+        return new RemoteConsul(launcher, LockFile.pause(files.data()));
     }
 
     private ConsulClient ownAgent(Duration timeout) {

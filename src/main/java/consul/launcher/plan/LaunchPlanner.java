@@ -1,5 +1,6 @@
 package consul.launcher.plan;
 
+import consul.launcher.settings.ContainerSettings;
 import consul.launcher.advice.VariableNames;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.container.ContainerCommand;
@@ -48,6 +49,11 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Li
             } else {
                 diagnostics.problems().add(problem);
             }
+        }
+        if (settings.container().isStandby() && settings.container().mode() == ContainerSettings.Mode.EXEC) {
+            diagnostics.problems().add(new Problem(
+                    "with CONSUL_LAUNCHER_MODE=exec no launcher is left to hand a standby's data directory back",
+                    "use supervise, or unset CONSUL_STANDBY"));
         }
     }
 

@@ -116,6 +116,11 @@ public final class Supervisor implements AgentControl {
         return exitCode;
     }
 
+    /// Acts as on the signal TERM. For any thread.
+    public void stop() {
+        events.post(() -> onStopSignal("TERM"));
+    }
+
     /// The first stop signal, `TERM` or `INT`; empty text if there was none.
     public String stopSignal() {
         return stopSignal;

@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param user a number or a name, as `group`
 /// @param stopTimeout how long Consul has to end after a stop signal before it is killed
 /// @param dataDirectoryWait how long an agent waits for a data directory that another one uses
+/// @param isStandby whether it waits without that limit, and hands the directory back to any other launcher
 public record ContainerSettings(
         Optional<String> bind,
         Optional<String> bindInterface,
@@ -31,7 +32,8 @@ public record ContainerSettings(
         boolean allowsPrivilegedPorts,
         Mode mode,
         Duration stopTimeout,
-        Duration dataDirectoryWait) {
+        Duration dataDirectoryWait,
+        boolean isStandby) {
 
     /// How an agent is run; every other command is always exec'd.
     public enum Mode {
@@ -59,7 +61,8 @@ public record ContainerSettings(
                 environment.has(Variables.CONSUL_ALLOW_PRIVILEGED_PORTS),
                 environment.valueOrDefault(Variables.CONSUL_LAUNCHER_MODE),
                 environment.valueOrDefault(Variables.CONSUL_STOP_TIMEOUT),
-                environment.valueOrSafe(Variables.CONSUL_DATA_DIR_WAIT, Duration.ZERO));
+                environment.valueOrSafe(Variables.CONSUL_DATA_DIR_WAIT, Duration.ZERO),
+                environment.valueOrDefault(Variables.CONSUL_STANDBY));
     }
 
     private static Sourced<Path> directory(Environment environment, Variable<Path> variable) {

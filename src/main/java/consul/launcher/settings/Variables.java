@@ -125,6 +125,12 @@ public final class Variables {
             .remedy("give a time such as 10m, or 0 for no wait")
             .addTo(ALL);
 
+    public static final Variable<Boolean> CONSUL_STANDBY = declare("CONSUL_STANDBY", ValueTypes.BOOLEAN, Part.CONTAINER)
+            .byDefault("false")
+            .meaning("`true`: [a standby](availability.md#a-standby-client), whose agent runs only while no other"
+                    + " launcher wants the data directory")
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_LAUNCHER_JVM_OPTIONS = declare(
                     "CONSUL_LAUNCHER_JVM_OPTIONS", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("options for the launcher's JVM, without quotes. That JVM ignores `JAVA_TOOL_OPTIONS`, "

@@ -84,10 +84,10 @@ final class ClientConsulIT extends WithSnapshots {
         startSecureServer("127.0.86.3");
         cluster.ec2().command("task", "id=client,network=host");
         variables.put("ECS_CONTAINER_METADATA_URI_V4", cluster.ec2().endpoint("127.0.0.1") + "/ecs/client");
-        variables.put("CONSUL_DATA_DIR_WAIT", "3650d");
         LocalAgent first = ready(startClient(CLIENT));
         register(first, "web");
         variables.put("CONSUL_LOCAL_CONFIG", "{}");
+        variables.put("CONSUL_STANDBY", "true");
         LocalAgent standby = startClient(CLIENT);
         standby.awaitLog("the servers for a takeover are");
 

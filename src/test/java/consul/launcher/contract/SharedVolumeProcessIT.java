@@ -1,5 +1,6 @@
 package consul.launcher.contract;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,6 +61,37 @@ final class SharedVolumeProcessIT extends WithScenario {
                 assertEquals("a b", argv.getLast());
             }
         }
+    }
+
+    @Test
+    void takesTheDirectoryBackFromAStandby() {
+        scenario.with("CONSUL_STANDBY", "true");
+        try (SignalledAgent _ = oldTask()) {
+            next.start("agent").await().exits(0);
+
+            assertEquals(1, next.programs().calls("consul").size());
+        }
+    }
+
+    @Test
+    void waitsAsAStandbyWithoutALimit() {
+        next.with("CONSUL_STANDBY", "true").with("CONSUL_DATA_DIR_WAIT", "0");
+        try (SignalledAgent old = oldTask();
+                Running standby = next.start("agent")) {
+            Eventually.until(standby::toString, () -> standby.stderrSoFar().contains("this standby waits"));
+
+            old.ends();
+
+            standby.await().exits(0);
+            assertEquals(1, next.programs().calls("consul").size());
+        }
+    }
+
+    @Test
+    void refusesAStandbyInExecMode() {
+        next.with("CONSUL_STANDBY", "true").with("CONSUL_LAUNCHER_MODE", "exec");
+
+        next.refuses(78, "agent").assertOneError("unset CONSUL_STANDBY");
     }
 
     @ParameterizedTest

@@ -47,14 +47,6 @@ final class CopiedExamplesProcessIT {
     }
 
     @Test
-    void refusesAStandbyServiceWithTheOrdinaryClientTask() throws IOException {
-        copy("client-task.json", text -> text);
-        copy("client-standby-service.json", text -> text);
-
-        assertRefused(directory, "client-task.json: consul: ", "set CONSUL_DATA_DIR_WAIT to 3650d");
-    }
-
-    @Test
     void takesOtherSpellingsOfTheSameThing() throws IOException {
         copy("server-task.json", text -> text.replace("  ", "\t").replace("100s", "1m40s"));
         copy(

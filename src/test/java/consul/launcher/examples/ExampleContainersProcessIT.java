@@ -60,12 +60,14 @@ final class ExampleContainersProcessIT {
     }
 
     @Test
-    void theStandbyTaskIsTheClientsWithAWaitAndAnotherCheck() {
+    void theStandbyTaskIsTheClientsWithItsVariableAndAnotherCheck() {
         JsonNode client = task("client-task.json");
         JsonNode standby = task("client-standby-task.json");
         ObjectNode container = (ObjectNode) client.at("/containerDefinitions/0");
         ArrayNode environment = container.withArrayProperty("environment");
-        environment.addObject().put("name", "CONSUL_DATA_DIR_WAIT").put("value", "3650d");
+        environment.addObject().put("name", "CONSUL_STANDBY").put("value", "true");
+        container.withObject("/logConfiguration/options").put("awslogs-stream-prefix", "client-standby");
+        ((ObjectNode) client).put("family", "consul-client-standby");
         container
                 .withObjectProperty("healthCheck")
                 .set("command", standby.at("/containerDefinitions/0/healthCheck/command"));

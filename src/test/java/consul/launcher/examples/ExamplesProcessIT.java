@@ -101,14 +101,10 @@ final class ExamplesProcessIT {
             client-task.json | "50s" | "25s" | with-instance serves for 15 s
             client-task.json | /consul/data | /consul/date | nothing keeps /consul/data
             server-task-awsvpc.json | /consul/data | /consul/date | nothing keeps /consul/data
-            client-standby-task.json | "3650d" | "10m" | set CONSUL_DATA_DIR_WAIT to 3650d
             client-standby-task.json | consul-launcher ready | false | never healthy
-            client-standby-task.json | "CONSUL_RECONNECT_TIMEOUT", "value": "15m" | "CONSUL_LAUNCHER_MODE", "value": "exec" | not in exec mode
+            client-standby-task.json | "enabled": true | "enabled": false | it needs a restartPolicy
             client-standby-task.json | "cpu": 128 | "portMappings": [{"containerPort": 8500}] | remove portMappings
             client-standby-task.json | {"name": "data", "host": {"sourcePath": "/var/lib/consul"}} | {"name": "data"} | the same sourcePath
-            client-standby-service.json | "minimumHealthyPercent": 50 | "minimumHealthyPercent": 25 | minimumHealthyPercent is 25, below the 50 of
-            cluster.yaml | DependsOn: ClientService | DependsOn: ServerService | needs DependsOn: ClientService
-            cluster.yaml | Value: 3650d | Value: 1h | set CONSUL_DATA_DIR_WAIT to 3650d
             """;
 
     @Test
@@ -249,7 +245,7 @@ final class ExamplesProcessIT {
         }
         assertEquals(List.of(), entryPoint, "another entry point than the image's");
         assertTrue(planned(container).contains("  -retry-join "));
-        String check = environment.containsKey("CONSUL_DATA_DIR_WAIT")
+        String check = environment.containsKey("CONSUL_STANDBY")
                 ? "consul-launcher ready || consul-launcher health"
                 : "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }";
         assertEquals(List.of("CMD-SHELL", check), words(container.get("healthCheck")));

@@ -48,15 +48,28 @@ final class SecureTemplateProcessIT {
         assertEquals(66, policy.path("MinHealthyPercentage").asInt());
     }
 
-    /// CloudFormation deletes a service only after it has updated the other, whose new tasks must still be able to
-    /// wait.
     @Test
-    void addsAndRemovesTheStandbyServiceWithoutAnotherChange() {
+    void addsAStandbyThatIsDeployedAfterTheClientsAndChangesNothingElse() {
         ObjectNode with = (ObjectNode) resources(TEMPLATE, "StandbyClient=on");
-        JsonNode standby = with.remove("StandbyClientService");
+        JsonNode service = with.remove("StandbyClientService");
+        with.remove("StandbyClientTask");
 
-        assertEquals(with.at("/ClientService/Properties"), standby.get("Properties"));
-        assertEquals(resources(TEMPLATE, "StandbyClient=task-only"), with);
+        assertEquals("ClientService", service.path("DependsOn").asText());
+        assertEquals(resources(TEMPLATE, "StandbyClient=off"), with);
+    }
+
+    @Test
+    void givesTheStandbyTheClientsSettingsAndSecrets() {
+        JsonNode stack = resources(TEMPLATE, "StandbyClient=on", "Acl=deny", "Tls=all");
+        String standby = stack.at("/StandbyClientTask/Properties").toString();
+
+        String asClient = standby.replace("client-standby", "client")
+                .replace("{\"Name\":\"CONSUL_STANDBY\",\"Value\":\"true\"},", "")
+                .replace(
+                        "consul-launcher ready || consul-launcher health",
+                        "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }");
+
+        assertEquals(stack.at("/ClientTask/Properties").toString(), asClient);
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ final class ClientDeployment implements AutoCloseable {
 
     /// With Patroni's defaults. A revision without a standby is played without one.
     void playWithStandby(String managementToken) {
-        form(ServiceTemplate.withStandby(launcher), Pace.SLOWEST);
+        form(ServiceTemplate.ofStandby(launcher), Pace.SLOWEST);
         deploy(startPatroni(managementToken, Patroni.Settings.DEFAULTS));
         stage.figure(
                 "handovers",
@@ -68,46 +68,46 @@ final class ClientDeployment implements AutoCloseable {
 
     /// The new revision trusts another authority, which only shows when its Consul runs.
     void playBadRevision() {
-        form(Optional.of(ServiceTemplate.withStandby(launcher).orElseThrow()), Pace.FAST);
+        form(Optional.of(ServiceTemplate.ofStandby(launcher).orElseThrow()), Pace.FAST);
         String authority = "CONSUL_TLS_CA";
         String right = clients.getFirst().environment().getOrDefault(authority, "");
         stage.set(authority, ClusterSecrets.certificates(stage.cluster()).getOrDefault(authority, ""));
 
-        services.getFirst().deploy();
-        stage.figure("instances without a client after the first service", instancesWithoutClient(), 0);
-        EcsService second = services.getLast();
-        second.beginDeployment();
-        stage.until("ECS to replace a new task", () -> !second.replaced().isEmpty());
-        stage.figure("after the second", instancesWithoutClient(), 1);
-
-        stage.note("the way back");
-        stage.set(authority, right);
-        services.forEach(EcsService::deploy);
-        stage.until("a client on each instance", () -> instancesWithoutClient() == 0);
+        try (var without = new Probe<>(this::instancesWithoutClient)) {
+            EcsService first = services.getFirst();
+            first.beginDeployment();
+            stage.until("ECS to replace a new task", () -> !first.replaced().isEmpty());
+            stage.note("the way back");
+            stage.set(authority, right);
+            first.deploy();
+            stage.figure("no client on either instance, longest", longest(without.periodsOf(2L)), Duration.ZERO);
+        }
+        services.getLast().awaitHealthy();
     }
 
     private long instancesWithoutClient() {
         return clients.stream().filter(client -> client.leader().isEmpty()).count();
     }
 
-    private void form(Optional<ServiceTemplate> withStandby, Pace pace) {
+    private void form(Optional<ServiceTemplate> standby, Pace pace) {
         stage.setForRole(Role.SERVER, ServiceTemplate.of(launcher, Role.SERVER).environment());
         stage.form(3);
         stage.endWrites();
-        ServiceTemplate template = withStandby.orElse(ServiceTemplate.of(launcher, Role.CLIENT));
+        ServiceTemplate template = ServiceTemplate.of(launcher, Role.CLIENT);
+        stage.setForRole(Role.CLIENT, template.environment());
         EcsService first = addService(template, pace);
         clients.add(first.adopt(stage.launchClient()));
         clients.add(first.adopt(stage.launchClient()));
         stage.until("the clients to work", () -> instancesWithoutClient() == 0);
-        if (withStandby.isPresent()) {
-            EcsService second = addService(template, pace);
-            clients.forEach(client -> second.adopt(stage.start(client.spec())));
+        if (standby.isPresent()) {
+            EcsService second = addService(standby.get(), pace);
+            clients.forEach(client -> second.adopt(stage.start(client.spec(), standby.get().environment())));
         }
         services.forEach(EcsService::awaitHealthy);
     }
 
     private EcsService addService(ServiceTemplate template, Pace pace) {
-        var service = new EcsService(stage, Role.CLIENT, template, pace);
+        var service = new EcsService(stage, template, pace);
         services.add(service);
         closers.push(service::close);
         return service;
@@ -187,10 +187,11 @@ final class ClientDeployment implements AutoCloseable {
     }
 
     private static Duration longestAbsence(List<Probe<Boolean>> probes) {
-        return probes.stream()
-                .flatMap(probe -> probe.periodsOf(false).stream())
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
+        return longest(probes.stream().flatMap(probe -> probe.periodsOf(false).stream()).toList());
+    }
+
+    private static Duration longest(List<Duration> periods) {
+        return periods.stream().max(Comparator.naturalOrder()).orElse(Duration.ZERO);
     }
 
     @Override

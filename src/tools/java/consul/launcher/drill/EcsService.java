@@ -59,15 +59,16 @@ final class EcsService implements AutoCloseable {
 
     private volatile int revision;
 
+    /// The shipped service of a role. The stage's agents of that role get its variables.
     EcsService(Stage stage, LocalAgent.Role role) {
-        this(stage, role, ServiceTemplate.of(stage.cluster().launcher(), role), Pace.FAST);
+        this(stage, ServiceTemplate.of(stage.cluster().launcher(), role), Pace.FAST);
+        stage.setForRole(role, template.environment());
     }
 
-    EcsService(Stage stage, LocalAgent.Role role, ServiceTemplate template, Pace pace) {
+    EcsService(Stage stage, ServiceTemplate template, Pace pace) {
         this.stage = stage;
         this.template = template.fasterBy(pace.speed());
         this.pace = pace;
-        stage.setForRole(role, template.environment());
     }
 
     ServiceTemplate template() {
@@ -109,7 +110,7 @@ final class EcsService implements AutoCloseable {
         stage.note("reboot of " + container(instance));
         container(instance).stop(SHUTDOWN_TIMEOUT);
         stage.letPass(gap());
-        adopt(stage.restart(container(instance)));
+        adopt(stage.restart(container(instance), template.environment()));
     }
 
     /// Begins a deployment, whose tasks get the stage's variables as they are now.
@@ -156,7 +157,7 @@ final class EcsService implements AutoCloseable {
                 container(instance).stop(template.stopTimeout());
                 Thread.sleep(gap());
                 started = revision;
-                containers.put(instance, stage.restart(container(instance)));
+                containers.put(instance, stage.restart(container(instance), template.environment()));
             }
         } catch (InterruptedException | AssertionError e) {
             if (instances.containsKey(instance)) {

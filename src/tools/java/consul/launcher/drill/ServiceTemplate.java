@@ -35,8 +35,8 @@ record ServiceTemplate(
         return of(launcher, role.name().toLowerCase(Locale.ROOT));
     }
 
-    /// That of both services of a client with a standby; empty for a revision without one.
-    static Optional<ServiceTemplate> withStandby(Path launcher) {
+    /// That of the standby client; empty for a revision without one.
+    static Optional<ServiceTemplate> ofStandby(Path launcher) {
         boolean exists = Files.exists(launcher.resolveSibling("docs/examples/client-standby-task.json"));
         return exists ? Optional.of(of(launcher, "client-standby")) : Optional.empty();
     }

@@ -252,7 +252,12 @@ final class Stage implements AutoCloseable {
 
     /// Starts an agent with everything that the recovery needs.
     LocalAgent start(LocalAgent.Spec spec) {
-        return start(spec, FIRST, LAST);
+        return start(spec, Map.of());
+    }
+
+    /// @param ofTask variables beside those of its role
+    LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask) {
+        return start(spec, ofTask, FIRST, LAST);
     }
 
     /// Starts three servers of another cluster, whose instances have another tag.
@@ -262,14 +267,14 @@ final class Stage implements AutoCloseable {
         for (int number = OTHER; number < OTHER + 3; number++) {
             LocalAgent.Spec spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
             cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=other");
-            others.add(start(spec, OTHER, OTHER + 2));
+            others.add(start(spec, Map.of(), OTHER, OTHER + 2));
         }
         set("TAG_VALUE", "consul");
         note("launched three servers of another cluster");
         return others;
     }
 
-    private LocalAgent start(LocalAgent.Spec spec, int first, int last) {
+    private LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask, int first, int last) {
         Map<String, String> all = cluster.variables(
                 configuration + (defaults ? "" : "\"performance\": {\"raft_multiplier\": 1}, "),
                 joinsOthers ? addresses(first, last) : List.of(spec.address()));
@@ -283,6 +288,7 @@ final class Stage implements AutoCloseable {
                 "CONSUL_QUORUM_RECOVERY_CONFIRM", defaults ? "60s" : "10s"));
         all.putAll(scenario.variables());
         all.putAll(variablesOfRole.getOrDefault(spec.role(), Map.of()));
+        all.putAll(ofTask);
         all.putAll(variables);
         if (spec.role() == LocalAgent.Role.CLIENT) {
             all.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
@@ -331,15 +337,20 @@ final class Stage implements AutoCloseable {
 
     /// Starts the agent again on its instance, after whatever ended it.
     LocalAgent restart(LocalAgent agent) {
-        return restart(agent, () -> start(agent.spec()));
+        return restart(agent, Map.of());
+    }
+
+    /// @param ofTask variables beside those of its role
+    LocalAgent restart(LocalAgent agent, Map<String, String> ofTask) {
+        return restartBy(agent, () -> start(agent.spec(), ofTask));
     }
 
     /// As above, with the variables that it had.
     LocalAgent restartAsItWas(LocalAgent agent) {
-        return restart(agent, () -> cluster.start(agent.spec(), agent.environment()));
+        return restartBy(agent, () -> cluster.start(agent.spec(), agent.environment()));
     }
 
-    private LocalAgent restart(LocalAgent agent, Supplier<LocalAgent> start) {
+    private LocalAgent restartBy(LocalAgent agent, Supplier<LocalAgent> start) {
         servers.remove(agent);
         agent.kill();
         cluster.ec2().command("start", "id=" + agent.spec().id());

@@ -6,18 +6,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// The lock `launcher/pause`, which an operator holds while Consul is stopped for it. A new launcher waits for it, so
-/// it never starts Consul while the operator of a killed launcher can still write to the raft directory. The kernel
-/// releases the lock however its holder ends.
-public final class PauseLock {
-
-    private static final String FILE = "launcher/pause";
+/// A file in the data directory, by whose lock one process tells others what it is doing. The kernel releases the lock
+/// however its holder ends.
+public final class LockFile {
 
     private final DataFiles files;
+    private final String name;
     private @Nullable FileChannel channel;
 
-    public PauseLock(Path data) {
+    private LockFile(Path data, String name) {
         this.files = new DataFiles(data);
+        this.name = name;
+    }
+
+    /// The lock that an operator holds while Consul is stopped for it. A new launcher waits for it, so it never starts
+    /// Consul while the operator of a killed launcher can still write to the raft directory.
+    public static LockFile pause(Path data) {
+        return new LockFile(data, "launcher/pause");
+    }
+
+    /// The lock by which a launcher that waits for the data directory asks a standby to hand it back.
+    public static LockFile handBack(Path data) {
+        return new LockFile(data, ".launcher-hand-back");
+    }
+
+    public boolean exists() {
+        return Files.exists(files.data().resolve(name));
     }
 
     /// Takes the lock. Where the file can't be locked it goes on without, as the launcher does with its own lock.
@@ -26,7 +40,7 @@ public final class PauseLock {
     public boolean tryTake() {
         release();
         try {
-            channel = files.openForLock(FILE);
+            channel = files.openForLock(name);
             return channel.tryLock() != null;
         } catch (IOException e) {
             return true;
@@ -45,7 +59,7 @@ public final class PauseLock {
 
     /// Whether another process holds the lock. Creates nothing.
     public boolean isHeld() {
-        if (!Files.exists(files.data().resolve(FILE))) {
+        if (!exists()) {
             return false;
         }
         boolean taken = tryTake();

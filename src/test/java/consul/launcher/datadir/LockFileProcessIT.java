@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// This test holds the lock, as the operator of a killed launcher does.
-final class PauseLockProcessIT {
+final class LockFileProcessIT {
 
     @TempDir
     Path home;
@@ -33,7 +33,7 @@ final class PauseLockProcessIT {
                 .with("CONSUL_DISABLE_PERM_MGMT", "")
                 .with("CONSUL_DATA_DIR", home)
                 .with("CONSUL_CONFIG_DIR", home);
-        PauseLock lock = new PauseLock(home);
+        LockFile lock = LockFile.pause(home);
         assertTrue(lock.tryTake());
 
         try (Running launcher = command.start()) {
@@ -51,7 +51,7 @@ final class PauseLockProcessIT {
 
     @Test
     void createsNothingWhenItIsOnlyChecked() {
-        assertFalse(new PauseLock(home).isHeld());
+        assertFalse(LockFile.pause(home).isHeld());
         assertTrue(Files.notExists(home.resolve("launcher")));
     }
 }
