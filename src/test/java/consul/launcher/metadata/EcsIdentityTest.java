@@ -6,6 +6,7 @@ import static consul.launcher.metadata.IdentityField.NODE_NAME;
 import static consul.launcher.metadata.IdentityField.REGION;
 import static consul.launcher.metadata.MetadataMock.found;
 import static consul.launcher.metadata.MetadataMock.notFound;
+import static consul.launcher.metadata.MetadataMock.recordedTask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,6 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EcsIdentityTest {
 
     private static final String TASK = "158d1c8083dd49d6b527399fd6414f5c";
+    private static final String HOST_TASK = "c8a6296227664eaeafa4c827d4e7e07e";
+    private static final String BRIDGE_TASK = "1359cf3214004740958be8835a0f70c3";
     private static final String ARN = "arn:aws:ecs:eu-west-1:111122223333:task/web_Cluster-1/" + TASK;
     private static final Set<IdentityField> ALL = EnumSet.allOf(IdentityField.class);
 
@@ -98,7 +101,7 @@ final class EcsIdentityTest {
             """)
     void takesNameAndAddressOfTheTaskOrOfItsInstance(
             String launchType, String mode, String metadata, String wanted, String name, String address, String ofEc2) {
-        ecs.answers(200, task(Objects.requireNonNullElse(launchType, ""), mode, "10.0.2.61", ""));
+        ecs.answers(200, task(Objects.requireNonNullElse(launchType, ""), mode));
         ec2.token().answers(200, "instance-id".equals(ofEc2) ? MetadataMock.INSTANCE : MetadataMock.DOCUMENT);
 
         Identity identity = found(find(
@@ -106,8 +109,9 @@ final class EcsIdentityTest {
                 "CONSUL_METADATA",
                 metadata));
 
+        String taskId = mode.equals("awsvpc") ? TASK : HOST_TASK;
         assertEquals(
-                Optional.ofNullable(name).map(it -> it.equals("task") ? TASK : MetadataMock.INSTANCE),
+                Optional.ofNullable(name).map(it -> it.equals("task") ? taskId : MetadataMock.INSTANCE),
                 identity.nodeName().map(Sourced::value));
         assertEquals(Optional.ofNullable(address), identity.address().map(Sourced::value));
         assertEquals(
@@ -122,7 +126,7 @@ final class EcsIdentityTest {
 
     @Test
     void saysWhereEachValueComesFrom() {
-        ecs.answers(200, task("FARGATE", "awsvpc", "10.0.2.61", ""));
+        ecs.answers(200, awsvpcTask("FARGATE", "10.0.2.61", ""));
 
         // Whatever is set for EC2.
         Identity identity = found(find(ALL, "AWS_EC2_METADATA_DISABLED", "true"));
@@ -139,9 +143,27 @@ final class EcsIdentityTest {
                 identity.nodeMeta());
     }
 
+    @ParameterizedTest
+    @CsvSource({"host, " + HOST_TASK, "bridge, " + BRIDGE_TASK})
+    void readsWhatTheRealEcsAgentAnswers(String mode, String taskId) {
+        ecs.answers(200, recordedTask(mode));
+
+        Identity identity = found(find(EnumSet.complementOf(EnumSet.of(ADDRESS)), "CONSUL_METADATA", "ecs"));
+
+        assertEquals(ecs(taskId, "TaskARN"), identity.nodeName());
+        assertEquals(ecs("eu-central-1", "TaskARN"), identity.region());
+        assertEquals(mode.toUpperCase(Locale.ROOT), identity.networkMode().name());
+        assertEquals(
+                Map.of(
+                        "availability-zone", ecs("eu-central-1a", "AvailabilityZone").orElseThrow(),
+                        "ecs-cluster", ecs("consul", "Cluster").orElseThrow(),
+                        "ecs-task", ecs(taskId, "TaskARN").orElseThrow()),
+                identity.nodeMeta());
+    }
+
     @Test
     void addsTheInstanceToTheNodeMetadataOfATask() {
-        ecs.answers(200, task("EC2", "awsvpc", "10.0.2.61", ""));
+        ecs.answers(200, awsvpcTask("EC2", "10.0.2.61", ""));
         ec2.token().answers(200, MetadataMock.DOCUMENT.replace("\"eu-west-1\"", "\"eu-west-9\""));
 
         Identity identity = found(find(ALL));
@@ -157,7 +179,7 @@ final class EcsIdentityTest {
     @ParameterizedTest
     @ValueSource(ints = {403, 500})
     void isTheTaskInAwsvpcModeThoughEc2RefusesAndAsksThatOnce(int status) {
-        ecs.answers(200, task("EC2", "awsvpc", "10.0.2.61", ""));
+        ecs.answers(200, awsvpcTask("EC2", "10.0.2.61", ""));
         ec2.answers(status, "").answers(status, "").answers(status, "");
 
         Identity identity = found(find(ALL, "AWS_EC2_METADATA_V1_DISABLED", "true"));
@@ -170,7 +192,7 @@ final class EcsIdentityTest {
     @ParameterizedTest
     @CsvSource({"EXTERNAL, bridge, auto", "EXTERNAL, host, auto", "EC2, bridge, ecs", "EC2, host, ecs"})
     void advertisesNoAddressThatOtherHostsCannotReach(String launchType, String mode, String metadata) {
-        ecs.answers(200, task(launchType, mode, "172.17.0.2", ""));
+        ecs.answers(200, task(launchType, mode));
 
         NotFound notFound = notFound(find(Set.of(NODE_NAME, ADDRESS), "CONSUL_METADATA", metadata));
 
@@ -187,12 +209,12 @@ final class EcsIdentityTest {
 
     @Test
     void takesTheIpv6AddressOfATaskThatHasNoOther() {
-        ecs.answers(200, task("FARGATE", "awsvpc", "", "2001:db8::61"));
+        ecs.answers(200, awsvpcTask("FARGATE", "", "2001:db8::61"));
         assertEquals(
                 ecs("2001:db8::61", "IPv6Addresses"),
                 found(find(Set.of(ADDRESS))).address());
 
-        ecs.answers(200, task("FARGATE", "awsvpc", "10.0.2.61", "2001:db8::61"));
+        ecs.answers(200, awsvpcTask("FARGATE", "10.0.2.61", "2001:db8::61"));
         assertEquals(
                 ecs("10.0.2.61", "IPv4Addresses"), found(find(Set.of(ADDRESS))).address());
     }
@@ -223,7 +245,7 @@ final class EcsIdentityTest {
     @ParameterizedTest
     @CsvSource({"awsvpc, 4", "bridge, 3"})
     void namesEveryWayOutIfTheTokenNeverComes(String mode, int remedies) {
-        ecs.answers(200, task("EC2", mode, "10.0.2.61", ""));
+        ecs.answers(200, task("EC2", mode));
         ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
 
         NotFound notFound = notFound(find(
@@ -253,7 +275,7 @@ final class EcsIdentityTest {
 
     @Test
     void asksEcsButNotEc2IfThatIsDisabled() {
-        ecs.answers(200, task("EC2", "awsvpc", "10.0.2.61", ""));
+        ecs.answers(200, awsvpcTask("EC2", "10.0.2.61", ""));
 
         NotFound notFound = notFound(find(Set.of(NODE_NAME, ADDRESS), "AWS_EC2_METADATA_DISABLED", "true"));
 
@@ -286,7 +308,7 @@ final class EcsIdentityTest {
         "arn:aws:ecs:eu-west-1:111122223333:service/158d1c8083dd49d6b527399fd6414f5c, ''"
     })
     void readsTheTaskIdAndTheRegionFromEveryFormOfTheArn(String arn, String region) {
-        ecs.answers(200, task("FARGATE", "awsvpc", "10.0.2.61", "").replace(ARN, arn));
+        ecs.answers(200, awsvpcTask("FARGATE", "10.0.2.61", "").replace(ARN, arn));
 
         Result result = find(Set.of(NODE_NAME, REGION));
 
@@ -303,7 +325,7 @@ final class EcsIdentityTest {
     void readsTheClustersNameFromItsArn() {
         ecs.answers(
                 200,
-                task("FARGATE", "awsvpc", "10.0.2.61", "")
+                awsvpcTask("FARGATE", "10.0.2.61", "")
                         .replace("\"web_Cluster-1\"", "\"arn:aws:ecs:eu-west-1:111122223333:cluster/web_Cluster-1\""));
 
         assertEquals(
@@ -314,7 +336,7 @@ final class EcsIdentityTest {
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "", "169.254.172.42", "10.0.0.256"})
     void takesNoOtherTextForTheTasksAddress(String address) {
-        ecs.answers(200, task("FARGATE", "awsvpc", address, ""));
+        ecs.answers(200, awsvpcTask("FARGATE", address, ""));
 
         String line = notFound(find(Set.of(ADDRESS))).attempts().getLast();
         assertTrue(line.endsWith("a usable address in Containers[].Networks[]"), line);
@@ -331,8 +353,18 @@ final class EcsIdentityTest {
         assertAsked(ONE_TASK);
     }
 
+    /// A task in host or bridge mode is the recorded one, with this launch type. `default` is Docker's word for bridge.
+    private static String task(String launchType, String networkMode) {
+        String document = switch (networkMode) {
+            case "awsvpc" -> awsvpcTask("EC2", "10.0.2.61", "");
+            case "default" -> recordedTask("bridge").replace("\"bridge\"", "\"default\"");
+            default -> recordedTask(networkMode);
+        };
+        return document.replace("\"LaunchType\": \"EC2\"", "\"LaunchType\": \"" + launchType + "\"");
+    }
+
     /// The shape of AWS's example, shortened: a side container without a network first, nested values in between.
-    private static String task(String launchType, String networkMode, String ipv4, String ipv6) {
+    private static String awsvpcTask(String launchType, String ipv4, String ipv6) {
         String addresses = ipv6.isEmpty()
                 ? "\"IPv4Addresses\": [\"" + ipv4 + "\"]"
                 : ipv4.isEmpty()
@@ -354,7 +386,7 @@ final class EcsIdentityTest {
                       "Limits": {"CPU": 10},
                       "Networks": [
                         {
-                          "NetworkMode": "%s",
+                          "NetworkMode": "awsvpc",
                           %s,
                           "AttachmentIndex": 0,
                           "IPv4SubnetCIDRBlock": "10.0.2.0/24",
@@ -365,6 +397,6 @@ final class EcsIdentityTest {
                   ],
                   "ClockDrift": {"ClockErrorBound": 0.5, "ClockSynchronizationStatus": "SYNCHRONIZED"}
                 }
-                """.formatted(ARN, launchType, networkMode, addresses);
+                """.formatted(ARN, launchType, addresses);
     }
 }

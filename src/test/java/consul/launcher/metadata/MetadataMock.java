@@ -8,12 +8,15 @@ import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.MockServers;
+import consul.launcher.testkit.Unchecked;
 import consul.launcher.variable.Environment;
 import consul.launcher.variable.Part;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +62,14 @@ final class MetadataMock implements AutoCloseable {
 
     MetadataMock(String address) {
         server = MockServers.start(address);
+    }
+
+    /// What version 1.105.1 of the ECS container agent answered at `/task` for a client's task.
+    ///
+    /// @param networkMode `host` or `bridge`
+    static String recordedTask(String networkMode) {
+        Path file = Path.of("src/test/resources/ecs-metadata/task-v4-" + networkMode + ".json");
+        return Unchecked.io(() -> Files.readString(file));
     }
 
     String url() {
