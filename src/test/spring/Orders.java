@@ -1,9 +1,14 @@
 package orders;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -24,6 +29,14 @@ final class Orders {
 
     public static void main(String[] args) {
         SpringApplication.run(Orders.class, args);
+    }
+
+    /// Stands for a dependency that fails while the file `database-down` exists.
+    @Bean
+    static HealthIndicator database() {
+        return () -> Files.exists(Path.of("database-down"))
+                ? Health.down().build()
+                : Health.up().build();
     }
 
     @GetMapping("/greeting")

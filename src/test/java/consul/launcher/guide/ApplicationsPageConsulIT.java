@@ -27,23 +27,31 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The examples of docs/applications.md, with a real Spring Boot application and a real Prometheus at a client with
-/// ACLs and TLS. The tests share the cluster and the application, and each waits for the state that it needs.
+/// ACLs and TLS; the drill runs Patroni. The tests share the cluster and the application, and each waits for the state
+/// that it needs.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ApplicationsPageConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000001", "127.0.133.1");
     private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ab00000000000002", "127.0.133.2");
+    private static final LocalAgent.Spec REBOOTED = LocalAgent.Spec.client("i-0ab00000000000003", "127.0.133.3");
 
     private static final int ORDERS_PORT = 18080;
     private static final int SECOND_PORT = 18081;
     private static final int PROMETHEUS_PORT = 19090;
 
     private static final String ORDERS_ID = "orders-" + ORDERS_PORT;
+
+    private static final Map<String, String> STAYS_A_MEMBER = Map.of("CONSUL_LEAVE", "never");
 
     private Path directory;
     private DocPage page;
@@ -63,8 +71,11 @@ final class ApplicationsPageConsulIT {
         startClient();
         asManager("Writing a key").run().exits(0);
         asManager("A token for locks").run().exits(0);
-        Files.writeString(directory.resolve("application.yaml"), page.block("Spring Cloud Consul"));
-        orders = startApplication(ORDERS_PORT, Map.of());
+        // One minute is Consul's minimum.
+        String configuration = page.block("Spring Cloud Consul").replace("timeout: 30m", "timeout: 1m");
+        Files.writeString(directory.resolve("application.yaml"), configuration);
+        orders = startApplication(CLIENT, ORDERS_PORT, Map.of());
+        rebootAnInstance();
         orders.await("/actuator/health");
     }
 
@@ -90,7 +101,7 @@ final class ApplicationsPageConsulIT {
                 "SPRING_CLOUD_CONSUL_CONFIG_PREFIXES", "unlisted",
                 "SPRING_CLOUD_CONSUL_DISCOVERY_SERVICE_NAME", "second");
 
-        try (WebProcess second = startApplication(SECOND_PORT, unlisted)) {
+        try (WebProcess second = startApplication(CLIENT, SECOND_PORT, unlisted)) {
             second.await("/actuator/health");
             assertUp(second);
             assertEquals("built-in", second.await("/greeting"));
@@ -140,6 +151,35 @@ final class ApplicationsPageConsulIT {
 
         assertFalse(agentServices().has("killed-1"));
         awaitInstances("killed", "");
+    }
+
+    /// Runs last, so that the other tests fill the time until Consul removes the service.
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void removesTheServiceOfAnApplicationThatEndedInAReboot() {
+        LocalAgent rebooted = cluster.agent(REBOOTED.id());
+
+        rebooted.awaitLog("deregistered service with critical health");
+
+        awaitInstances("rebooted", "");
+        assertEquals("{}", rebooted.get("/v1/agent/services").orElseThrow().strip());
+    }
+
+    /// Consul would remove a critical service, and Spring wouldn't register it again.
+    @Test
+    void keepsALivingApplicationPassingWhileItsDatabaseIsDown() throws IOException {
+        awaitInstances("orders", ORDERS_ID);
+        Path down = Files.createFile(directory.resolve("database-down"));
+        try {
+            // The first heartbeat may have been on its way.
+            long awaited = heartbeats() + 2;
+            Eventually.until("two more heartbeats", () -> heartbeats() >= awaited);
+
+            assertEquals(Optional.empty(), orders.get("/actuator/health"));
+            assertEquals("passing", check(ORDERS_ID).path("Status").asText());
+        } finally {
+            Files.delete(down);
+        }
     }
 
     /// The two checks are the test's own, so that no heartbeat and no run changes their state.
@@ -208,8 +248,9 @@ final class ApplicationsPageConsulIT {
     }
 
     @Test
-    void losesLocksWhenTheClientIsReplaced() throws IOException {
+    void losesAllLocksWhenTheClientLeaves() throws IOException {
         lockWithOwnSession("locks/orders/replaced");
+        lockWithThePagesSession("locks/orders/left");
 
         try (Running lock = startLock("replaced")) {
             awaitCommand(lock);
@@ -219,11 +260,35 @@ final class ApplicationsPageConsulIT {
             assertCommandWasEnded(lock);
         }
         Eventually.until(
-                "the end of the session", () -> holder("locks/orders/replaced").isEmpty());
+                "the end of both sessions",
+                () -> holder("locks/orders/replaced").isEmpty()
+                        && holder("locks/orders/left").isEmpty());
     }
 
     @Test
-    void withoutALeaderTheApplicationStaysUpAndSessionsStayButConsulLockEndsItsCommand() throws IOException {
+    void keepsASessionWithoutNodeChecksWhileItsClientIsFailed() {
+        lockWithOwnSession("locks/orders/ordinary");
+        String session = lockWithThePagesSession("locks/orders/lasting");
+        LocalAgent server = cluster.agent(SERVER.id());
+
+        client().kill();
+        try {
+            server.awaitStatus(CLIENT.id(), "failed");
+            LocalCluster.until(
+                    "the end of the ordinary session",
+                    () -> !server.get("/v1/kv/locks/orders/ordinary")
+                            .orElseThrow()
+                            .contains("\"Session\""));
+        } finally {
+            startClient();
+        }
+
+        commands("Renewing the session").with("SESSION", session).run().exits(0);
+        assertEquals(session, holder("locks/orders/lasting"));
+    }
+
+    @Test
+    void withoutAServerTheApplicationStaysUpAndSessionsStayButConsulLockEndsItsCommand() throws IOException {
         String session = lockWithOwnSession("locks/orders/outage");
 
         try (Running lock = startLock("outage")) {
@@ -253,14 +318,34 @@ final class ApplicationsPageConsulIT {
                 () -> asAgent.get("/v1/acl/token/self").isPresent());
     }
 
-    /// It logs requests, and doesn't hold them for 7 s while there is no server.
     private void startClient() {
+        startClient(CLIENT, Map.of());
+        awaitClient();
+    }
+
+    /// It logs requests, and doesn't hold them for 7 s while there is no server.
+    private LocalAgent startClient(LocalAgent.Spec spec, Map<String, String> more) {
         Map<String, String> variables = new TreeMap<>(secrets);
+        variables.putAll(more);
         variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
         variables.put("CONSUL_LOCAL_CONFIG", """
                 {"log_level": "debug", "retry_interval": "1s", "performance": {"rpc_hold_timeout": "100ms"}}""");
-        cluster.start(CLIENT, variables);
-        awaitClient();
+        return cluster.start(spec, variables);
+    }
+
+    /// Plays a reboot in which the client is gone before the application deregisters, and only the client returns.
+    private void rebootAnInstance() {
+        LocalAgent before = startClient(REBOOTED, STAYS_A_MEMBER);
+        Map<String, String> variables = Map.of(
+                "SPRING_CLOUD_CONSUL_DISCOVERY_SERVICE_NAME", "rebooted",
+                "SPRING_CLOUD_CONSUL_DISCOVERY_TAGS", "unscraped");
+        try (WebProcess application = startApplication(REBOOTED, ORDERS_PORT, variables)) {
+            LocalCluster.until(
+                    () -> "a passing service: " + application,
+                    () -> !ask("/v1/health/service/rebooted?passing").isEmpty());
+            before.stop();
+        }
+        startClient(REBOOTED, STAYS_A_MEMBER);
     }
 
     /// A session needs its node in the catalog, with a passing `serfHealth`.
@@ -274,7 +359,7 @@ final class ApplicationsPageConsulIT {
     }
 
     /// Starts it behind `consul-launcher wait`, with the page's `application.yaml`.
-    private WebProcess startApplication(int port, Map<String, String> variables) {
+    private WebProcess startApplication(LocalAgent.Spec client, int port, Map<String, String> variables) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         // Spring looks up the name of this machine's address, which must not reach a name server.
         String hosts =
@@ -284,12 +369,13 @@ final class ApplicationsPageConsulIT {
         Running process = Command.launcher(
                         "wait", "--", java, jvm, "-cp", WebProcess.install("spring-application"), "orders.Orders")
                 .in(directory)
-                .with("CONSUL_HTTP_ADDR", CLIENT.address() + ":8500")
-                .with("SERVER_ADDRESS", CLIENT.address())
+                .with("CONSUL_HTTP_ADDR", client.address() + ":8500")
+                .with("SPRING_CLOUD_CONSUL_HOST", client.address())
+                .with("SERVER_ADDRESS", client.address())
                 .with("SERVER_PORT", port)
                 .with(variables)
                 .start();
-        return new WebProcess(process, CLIENT.address(), port);
+        return new WebProcess(process, client.address(), port);
     }
 
     private WebProcess startPrometheus(String configuration) throws IOException {
@@ -320,6 +406,13 @@ final class ApplicationsPageConsulIT {
     private void register(String name, String id, String check) {
         String service = "{\"Name\": \"%s\", \"ID\": \"%s\", \"Port\": 80, \"Check\": %s}".formatted(name, id, check);
         assertEquals(200, withoutToken().put("/v1/agent/service/register", service));
+    }
+
+    private long heartbeats() {
+        return client().log()
+                .lines()
+                .filter(line -> line.contains("/v1/agent/check/") && line.contains(ORDERS_ID))
+                .count();
     }
 
     private JsonNode agentServices() {
@@ -354,9 +447,7 @@ final class ApplicationsPageConsulIT {
 
     /// Takes a lock with the page's token and a session without a TTL, and returns the session's id.
     private String lockWithOwnSession(String key) {
-        LocalAgent locker =
-                client().as(Unchecked.read(directory.resolve("locks.token")).strip());
-        assertEquals(200, locker.put("/v1/session/create", "{\"Name\": \"" + key + "\"}"));
+        assertEquals(200, locker().put("/v1/session/create", "{\"Name\": \"" + key + "\"}"));
         String session = ask("/v1/session/list")
                 .valueStream()
                 .filter(each -> each.path("Name").asText().equals(key))
@@ -364,9 +455,26 @@ final class ApplicationsPageConsulIT {
                 .orElseThrow()
                 .path("ID")
                 .asText();
-        assertEquals(200, locker.put("/v1/kv/" + key + "?acquire=" + session, ""));
-        assertEquals(session, holder(key));
+        acquire(key, session);
         return session;
+    }
+
+    private String lockWithThePagesSession(String key) {
+        String answer =
+                commands("A session that outlives its client").run().exits(0).stdout();
+        String session = json(answer).required("ID").asText();
+        acquire(key, session);
+        return session;
+    }
+
+    private void acquire(String key, String session) {
+        assertEquals(200, locker().put("/v1/kv/" + key + "?acquire=" + session, ""));
+        assertEquals(session, holder(key));
+    }
+
+    /// The client, asked with the page's token for locks.
+    private LocalAgent locker() {
+        return client().as(Unchecked.read(directory.resolve("locks.token")).strip());
     }
 
     /// The session that holds a key; empty if none does.
