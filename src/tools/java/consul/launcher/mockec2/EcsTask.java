@@ -5,10 +5,15 @@ package consul.launcher.mockec2;
 ///
 /// @param networkMode `host`, `bridge` or `awsvpc`
 /// @param address the task's own address; empty in host mode, where AWS gives none
-record EcsTask(String id, String networkMode, String address) {
+/// @param launchType `EC2` or `FARGATE`
+record EcsTask(String id, String networkMode, String address, String launchType) {
 
     static EcsTask of(Attributes given) {
-        EcsTask task = new EcsTask(given.require("id"), given.take("network", "awsvpc"), given.take("address", ""));
+        EcsTask task = new EcsTask(
+                given.require("id"),
+                given.take("network", "awsvpc"),
+                given.take("address", ""),
+                given.take("launch-type", "EC2"));
         given.expectNothingLeft();
         return task;
     }
@@ -18,7 +23,7 @@ record EcsTask(String id, String networkMode, String address) {
         return """
                 {"Cluster":"default","TaskARN":"arn:aws:ecs:eu-central-1:%s:task/default/%s","Family":"consul",\
                 "Revision":"1","DesiredStatus":"RUNNING","KnownStatus":"RUNNING","AvailabilityZone":"eu-central-1a",\
-                "LaunchType":"EC2","Containers":[{"DockerId":"%s-0123456789","Name":"consul","Type":"NORMAL",\
-                "Networks":[{"NetworkMode":"%s","IPv4Addresses":["%s"]}]}]}""".formatted(QueryApi.ACCOUNT, id, id, networkMode, address);
+                "LaunchType":"%s","Containers":[{"DockerId":"%s-0123456789","Name":"consul","Type":"NORMAL",\
+                "Networks":[{"NetworkMode":"%s","IPv4Addresses":["%s"]}]}]}""".formatted(QueryApi.ACCOUNT, id, launchType, id, networkMode, address);
     }
 }

@@ -30,7 +30,7 @@ public record Options(
                            [--instance id=i-…,address=IP[,NAME=VALUE…]]… [--task id=…[,NAME=VALUE…]]…
                            [--group name=…[,launch=HOOK][,termination=HOOK]]…
             instance: id address caller zone type imds=both|v2|v1|off tag:KEY
-            task: id network=host|bridge|awsvpc address
+            task: id network=host|bridge|awsvpc address launch-type=EC2|FARGATE
             """;
 
     /// A mock on a free port of loopback.
