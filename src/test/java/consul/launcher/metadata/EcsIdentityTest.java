@@ -155,7 +155,8 @@ final class EcsIdentityTest {
         assertEquals(mode.toUpperCase(Locale.ROOT), identity.networkMode().name());
         assertEquals(
                 Map.of(
-                        "availability-zone", ecs("eu-central-1a", "AvailabilityZone").orElseThrow(),
+                        "availability-zone",
+                                ecs("eu-central-1a", "AvailabilityZone").orElseThrow(),
                         "ecs-cluster", ecs("consul", "Cluster").orElseThrow(),
                         "ecs-task", ecs(taskId, "TaskARN").orElseThrow()),
                 identity.nodeMeta());
