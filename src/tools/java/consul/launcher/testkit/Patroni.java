@@ -41,27 +41,6 @@ public final class Patroni implements AutoCloseable {
             "--inh-caps=+dac_override",
             "--ambient-caps=+dac_override");
 
-    /// What the page leaves to its reader. The password is the cluster's token, which all members have.
-    private static final String MEMBER = """
-            name: %1$s
-            restapi:
-              listen: %2$s:%3$d
-              connect_address: %2$s:%3$d
-            postgresql:
-              listen: %2$s:15432
-              connect_address: %2$s:15432
-              data_dir: %5$s/data
-              pgpass: %5$s/pgpass
-              authentication:
-                superuser: {username: postgres, password: "%4$s"}
-                replication: {username: replicator, password: "%4$s"}
-              pg_hba:
-                - host all all 127.0.0.0/8 scram-sha-256
-                - host replication all 127.0.0.0/8 scram-sha-256
-              parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
-            watchdog: {mode: "off"}
-            """;
-
     public enum Settings {
         /// Patroni's own defaults.
         DEFAULTS,
@@ -122,7 +101,30 @@ public final class Patroni implements AutoCloseable {
             case DEFAULTS -> page.replace("failsafe_mode: true", "{}");
             case FAILSAFE -> page;
         };
-        return chosen + MEMBER.formatted(instance.id(), instance.address(), API_PORT, token, home);
+        return chosen + memberSettings(instance, home, token);
+    }
+
+    /// What the page leaves to its reader. The password is the cluster's token, which all members have.
+    private static String memberSettings(LocalAgent.Spec instance, Path home, String token) {
+        return """
+                name: %1$s
+                restapi:
+                  listen: %2$s:%3$d
+                  connect_address: %2$s:%3$d
+                postgresql:
+                  listen: %2$s:15432
+                  connect_address: %2$s:15432
+                  data_dir: %5$s/data
+                  pgpass: %5$s/pgpass
+                  authentication:
+                    superuser: {username: postgres, password: "%4$s"}
+                    replication: {username: replicator, password: "%4$s"}
+                  pg_hba:
+                    - host all all 127.0.0.0/8 scram-sha-256
+                    - host replication all 127.0.0.0/8 scram-sha-256
+                  parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
+                watchdog: {mode: "off"}
+                """.formatted(instance.id(), instance.address(), API_PORT, token, home);
     }
 
     /// Whether PostgreSQL runs and accepts writes.
