@@ -159,10 +159,12 @@ final class ApplicationsPageConsulIT {
     void removesTheServiceOfAnApplicationThatEndedInAReboot() {
         LocalAgent rebooted = cluster.agent(REBOOTED.id());
 
-        rebooted.awaitLog("deregistered service with critical health");
+        LocalCluster.until(
+                () -> "the catalog without the service, whose check is " + rebooted.get("/v1/agent/checks"),
+                () -> ask("/v1/catalog/service/rebooted").isEmpty());
 
-        awaitInstances("rebooted", "");
         assertEquals("{}", rebooted.get("/v1/agent/services").orElseThrow().strip());
+        assertTrue(rebooted.log().contains("restored service definition"), "the service survived the reboot");
     }
 
     /// Consul would remove a critical service, and Spring wouldn't register it again.
