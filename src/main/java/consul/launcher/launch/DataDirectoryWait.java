@@ -1,9 +1,9 @@
 package consul.launcher.launch;
 
-import consul.launcher.settings.ContainerSettings;
-import consul.launcher.datadir.LockFile;
 import consul.launcher.context.LaunchException;
+import consul.launcher.datadir.LockFile;
 import consul.launcher.log.Log;
+import consul.launcher.settings.ContainerSettings;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -43,7 +43,8 @@ record DataDirectoryWait(ContainerSettings settings, Log log) {
     private void waitUpToLimit(DataDirectory data, String firstConflict, LockFile request, Runnable meanwhile) {
         Duration limit = settings.dataDirectoryWait();
         if (limit.isPositive()) {
-            log.warn(firstConflict + ": waiting up to " + limit.toSeconds() + " s for it to end (CONSUL_DATA_DIR_WAIT)");
+            log.warn(
+                    firstConflict + ": waiting up to " + limit.toSeconds() + " s for it to end (CONSUL_DATA_DIR_WAIT)");
         }
         long start = System.nanoTime();
         Optional<String> conflict = Optional.of(firstConflict);

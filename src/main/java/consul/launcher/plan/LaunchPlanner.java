@@ -1,11 +1,11 @@
 package consul.launcher.plan;
 
-import consul.launcher.settings.ContainerSettings;
 import consul.launcher.advice.VariableNames;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.settings.ContainerSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
 import consul.launcher.variable.Part;
@@ -51,9 +51,11 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Li
             }
         }
         if (settings.container().isStandby() && settings.container().mode() == ContainerSettings.Mode.EXEC) {
-            diagnostics.problems().add(new Problem(
-                    "with CONSUL_LAUNCHER_MODE=exec no launcher is left to hand a standby's data directory back",
-                    "use supervise, or unset CONSUL_STANDBY"));
+            diagnostics
+                    .problems()
+                    .add(new Problem(
+                            "with CONSUL_LAUNCHER_MODE=exec no launcher is left to hand a standby's data directory back",
+                            "use supervise, or unset CONSUL_STANDBY"));
         }
     }
 

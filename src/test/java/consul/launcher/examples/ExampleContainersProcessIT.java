@@ -89,7 +89,10 @@ final class ExampleContainersProcessIT {
     void servicesThatStayCriticalAreRemoved() {
         for (JsonNode spring :
                 containers(each -> !variable(each, "SPRING_CLOUD_CONSUL_HOST").isEmpty())) {
-            assertEquals("10m", variable(spring, "SPRING_CLOUD_CONSUL_DISCOVERY_HEALTH_CHECK_CRITICAL_TIMEOUT"));
+            assertEquals("30m", variable(spring, "SPRING_CLOUD_CONSUL_DISCOVERY_HEALTH_CHECK_CRITICAL_TIMEOUT"));
+            // Otherwise a long outage of a database, or of Consul, would remove the running application.
+            assertEquals(
+                    "readiness", variable(spring, "SPRING_CLOUD_CONSUL_DISCOVERY_HEARTBEAT_ACTUATOR_HEALTH_GROUP"));
         }
         for (JsonNode registered : containers(each -> each.has("dockerLabels"))) {
             JsonNode labels = registered.get("dockerLabels");

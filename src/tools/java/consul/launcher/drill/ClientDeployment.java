@@ -101,7 +101,8 @@ final class ClientDeployment implements AutoCloseable {
         stage.until("the clients to work", () -> instancesWithoutClient() == 0);
         if (standby.isPresent()) {
             EcsService second = addService(standby.get(), pace);
-            clients.forEach(client -> second.adopt(stage.start(client.spec(), standby.get().environment())));
+            clients.forEach(client ->
+                    second.adopt(stage.start(client.spec(), standby.get().environment())));
         }
         services.forEach(EcsService::awaitHealthy);
     }
@@ -187,7 +188,9 @@ final class ClientDeployment implements AutoCloseable {
     }
 
     private static Duration longestAbsence(List<Probe<Boolean>> probes) {
-        return longest(probes.stream().flatMap(probe -> probe.periodsOf(false).stream()).toList());
+        return longest(probes.stream()
+                .flatMap(probe -> probe.periodsOf(false).stream())
+                .toList());
     }
 
     private static Duration longest(List<Duration> periods) {

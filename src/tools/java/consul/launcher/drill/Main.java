@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -100,9 +101,10 @@ public final class Main {
     /// Plays several at once, since each mostly waits.
     private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
-        // Its figure is mostly the start of one JVM, which must not compete with those of other clusters.
+        // Their figures are mostly the start of a process, which must not compete with those of other clusters.
+        Set<Scenario> timed = Set.of(Scenario.SECURE, Scenario.ECS_STANDBY);
         List<Run> alone =
-                runs.stream().filter(run -> run.scenario() == Scenario.SECURE).toList();
+                runs.stream().filter(run -> timed.contains(run.scenario())).toList();
         alone.forEach(run -> results.put(run, play(run, launcher, consul, directory, System.out)));
         List<Run> others = runs.stream().filter(run -> !alone.contains(run)).toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
