@@ -212,7 +212,7 @@ resource "aws_ecs_service" "client" {
   deployment_minimum_healthy_percent = coalesce(var.client_minimum_healthy_percent, local.client_percent)
   tags                               = var.tags
 
-  # The standby gets a revision only after it has worked here.
+  # The standby is deployed only after this deployment has succeeded.
   wait_for_steady_state = var.standby_client
 
   timeouts {

@@ -165,6 +165,11 @@ variable "standby_client" {
     condition     = !(var.standby_client && strcontains(lower(lookup(var.client_environment, "CONSUL_LAUNCHER_MODE", "")), "exec"))
     error_message = "A standby client doesn't work in exec mode: remove CONSUL_LAUNCHER_MODE from client_environment."
   }
+
+  validation {
+    condition     = !var.standby_client || contains(["with-instance", "never"], lower(lookup(var.client_environment, "CONSUL_LEAVE", "never")))
+    error_message = "With a standby client no agent may leave at a handover: remove CONSUL_LEAVE from client_environment."
+  }
 }
 
 variable "server_access" {

@@ -138,6 +138,17 @@ run "a_standby_client_is_deployed_like_the_first" {
   }
 }
 
+run "a_standby_client_that_would_leave_is_refused" {
+  command = plan
+
+  variables {
+    standby_client     = true
+    client_environment = { CONSUL_LEAVE = "auto" }
+  }
+
+  expect_failures = [var.standby_client]
+}
+
 run "a_standby_client_in_exec_mode_is_refused" {
   command = plan
 

@@ -1,5 +1,6 @@
 package consul.launcher.datadir;
 
+import consul.launcher.files.NoFollow;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,6 +29,16 @@ public final class LockFile {
     /// The lock by which a launcher that waits for the data directory asks a standby to hand it back.
     public static LockFile handBack(Path data) {
         return new LockFile(data, ".launcher-hand-back");
+    }
+
+    /// Creates the file if it is missing. The data directory's owner gets it, so that a launcher that isn't root can
+    /// lock it.
+    public void create() throws IOException {
+        if (!exists()) {
+            files.openForLock(name).close();
+            NoFollow.copyOwner(
+                    NoFollow.attributes(files.data().resolve(".")), files.data().resolve(name));
+        }
     }
 
     public boolean exists() {

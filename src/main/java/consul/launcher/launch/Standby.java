@@ -3,6 +3,7 @@ package consul.launcher.launch;
 import consul.launcher.datadir.LockFile;
 import consul.launcher.log.Log;
 import consul.launcher.process.Supervisor;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -17,9 +18,12 @@ record Standby(Path data, Log log) {
     /// Stops the agent as soon as another launcher waits. The container ends then, and is restarted to wait again.
     void handBackOnRequest(Supervisor supervisor) {
         LockFile request = LockFile.handBack(data);
-        // Creates the file. A waiting launcher creates none, since it changes nothing beside a running agent.
-        request.tryTake();
-        request.release();
+        try {
+            // A waiting launcher creates no file, since it changes nothing beside a running agent.
+            request.create();
+        } catch (IOException e) {
+            log.warn("this standby can't be asked to hand the data directory back: " + e.getMessage());
+        }
         Thread.ofPlatform().daemon().name("standby").start(() -> watch(request, supervisor));
     }
 
@@ -29,7 +33,7 @@ record Standby(Path data, Log log) {
                 Thread.sleep(INTERVAL);
             }
             log.info("another launcher waits for the data directory, so this standby hands it back and ends");
-            supervisor.stop();
+            supervisor.stopWithoutLeaving();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -6,6 +6,7 @@ import consul.launcher.container.ContainerCommand;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.settings.ContainerSettings;
+import consul.launcher.settings.LeaveMode;
 import consul.launcher.settings.Settings;
 import consul.launcher.settings.Variables;
 import consul.launcher.variable.Part;
@@ -50,12 +51,22 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Li
                 diagnostics.problems().add(problem);
             }
         }
-        if (settings.container().isStandby() && settings.container().mode() == ContainerSettings.Mode.EXEC) {
-            diagnostics
-                    .problems()
-                    .add(new Problem(
-                            "with CONSUL_LAUNCHER_MODE=exec no launcher is left to hand a standby's data directory back",
-                            "use supervise, or unset CONSUL_STANDBY"));
+        if (settings.container().isStandby()) {
+            checkStandby(settings, diagnostics.problems());
+        }
+    }
+
+    private static void checkStandby(Settings settings, List<Problem> problems) {
+        if (settings.container().mode() == ContainerSettings.Mode.EXEC) {
+            problems.add(new Problem(
+                    "with CONSUL_LAUNCHER_MODE=exec no launcher is left to hand a standby's data directory back",
+                    "use supervise, or unset CONSUL_STANDBY"));
+        }
+        LeaveMode leave = settings.agent().leave();
+        if (leave != LeaveMode.WITH_INSTANCE && leave != LeaveMode.NEVER) {
+            problems.add(new Problem(
+                    "with CONSUL_STANDBY each handover would make the agent leave, which ends its services and sessions",
+                    "set CONSUL_LEAVE to with-instance or never, in both tasks"));
         }
     }
 

@@ -116,9 +116,9 @@ public final class Supervisor implements AgentControl {
         return exitCode;
     }
 
-    /// Acts as on the signal TERM. For any thread.
-    public void stop() {
-        events.post(() -> onStopSignal("TERM"));
+    /// Acts as on the signal TERM, but doesn't ask the listener whether the child leaves. For any thread.
+    public void stopWithoutLeaving() {
+        events.post(this::onStopWithoutLeaving);
     }
 
     /// The first stop signal, `TERM` or `INT`; empty text if there was none.
@@ -202,6 +202,17 @@ public final class Supervisor implements AgentControl {
             case PAUSED -> end(0);
             case STOPPING, PAUSING, LEFT, ENDED -> {}
         }
+    }
+
+    private void onStopWithoutLeaving() {
+        if (phase != Phase.RUNNING) {
+            onStopSignal("TERM");
+            return;
+        }
+        stopSignal = "TERM";
+        phase = Phase.STOPPING;
+        events.startTimer(options.stopTimeout(), this::onStopTimeout);
+        sendStopSignal(stopSignal);
     }
 
     /// On a terminating instance the container may be stopped too late, or not at all.

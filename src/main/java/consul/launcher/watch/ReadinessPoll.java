@@ -57,8 +57,9 @@ final class ReadinessPoll {
         ready = check(status);
         if (ready) {
             changes.info("ready: the agent knows a leader");
-        } else if (wasReady && status.leader() instanceof ApiAnswer.Refused<String> refusal) {
-            changes.info("not ready: the agent refuses to name its leader: " + refusal.describe());
+        } else if (wasReady && !(status.leader() instanceof ApiAnswer.Ok)) {
+            changes.info("not ready: the agent can't be asked for its leader: "
+                    + status.leader().describe());
         } else if (wasReady && !status.hasLeader()) {
             changes.info("not ready: the agent knows no leader any more");
         }

@@ -88,6 +88,7 @@ final class ClientConsulIT extends WithSnapshots {
         register(first, "web");
         variables.put("CONSUL_LOCAL_CONFIG", "{}");
         variables.put("CONSUL_STANDBY", "true");
+        variables.put("CONSUL_LEAVE", "with-instance");
         LocalAgent standby = startClient(CLIENT);
         standby.awaitLog("the servers for a takeover are");
 
@@ -98,6 +99,22 @@ final class ClientConsulIT extends WithSnapshots {
         Eventually.until(
                 standby::logTail,
                 () -> standby.get("/v1/health/service/web?passing").orElse("").contains("web"));
+    }
+
+    @Test
+    void getsItsNodeBackFromAStandbyWithoutALeaveWhileItsInstanceIsDrained() {
+        LocalAgent server = startPlainServer("127.0.86.9");
+        variables.put("CONSUL_LEAVE", "with-instance");
+        variables.put("CONSUL_STANDBY", "true");
+        LocalAgent standby = ready(startClient(CLIENT));
+        variables.remove("CONSUL_STANDBY");
+        cluster.ec2().command("notice", "kind=autoscaling,id=" + standby.spec().id());
+
+        LocalAgent client = cluster.start(standby.spec(), variables);
+
+        standby.process().await();
+        ready(client);
+        assertFalse(server.log().contains("EventMemberLeave"), server::logTail);
     }
 
     @Test

@@ -65,7 +65,9 @@ final class SharedVolumeProcessIT extends WithScenario {
 
     @Test
     void takesTheDirectoryBackFromAStandby() {
-        scenario.with("CONSUL_STANDBY", "true");
+        scenario.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "never");
+        // Its Consul only notes the signal, and so is killed.
+        scenario.with("CONSUL_STOP_TIMEOUT", "1s");
         try (SignalledAgent _ = oldTask()) {
             next.start("agent").await().exits(0);
 
@@ -75,7 +77,7 @@ final class SharedVolumeProcessIT extends WithScenario {
 
     @Test
     void waitsAsAStandbyWithoutALimit() {
-        next.with("CONSUL_STANDBY", "true").with("CONSUL_DATA_DIR_WAIT", "0");
+        next.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "never").with("CONSUL_DATA_DIR_WAIT", "0");
         try (SignalledAgent old = oldTask();
                 Running standby = next.start("agent")) {
             Eventually.until(standby::toString, () -> standby.stderrSoFar().contains("this standby waits"));
@@ -88,8 +90,15 @@ final class SharedVolumeProcessIT extends WithScenario {
     }
 
     @Test
+    void refusesAStandbyThatWouldLeaveAtEachHandover() {
+        next.with("CONSUL_STANDBY", "true");
+
+        next.refuses(78, "agent").assertOneError("set CONSUL_LEAVE to with-instance or never");
+    }
+
+    @Test
     void refusesAStandbyInExecMode() {
-        next.with("CONSUL_STANDBY", "true").with("CONSUL_LAUNCHER_MODE", "exec");
+        next.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "never").with("CONSUL_LAUNCHER_MODE", "exec");
 
         next.refuses(78, "agent").assertOneError("unset CONSUL_STANDBY");
     }
