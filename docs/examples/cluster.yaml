@@ -580,7 +580,7 @@ Resources:
               awslogs-stream-prefix: client-standby
               mode: non-blocking
 
-  # Deployed only once the first is steady, so that it gets no revision that hasn't worked there.
+  # Deployed only once the first is steady, so that each instance keeps one of the two.
   StandbyClientService:
     Type: AWS::ECS::Service
     Condition: HasStandbyClient
