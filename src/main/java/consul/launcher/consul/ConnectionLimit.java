@@ -16,7 +16,7 @@ import okhttp3.Response;
 /// Gets requests to the own agent while applications hold all connections of `limits.http_max_conns_per_client`.
 ///
 /// Consul counts connections by their source address, so a refused read is repeated from another loopback address.
-/// Writes are never repeated: they take the way of the last read. That address isn't the usual one, since
+/// Writes are never repeated: they take the way of the last read. The spare address is used only at the limit, since
 /// `http_config.allow_write_http_from` may not allow it. Safe for several threads.
 final class ConnectionLimit implements Interceptor {
 

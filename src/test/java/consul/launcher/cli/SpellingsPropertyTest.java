@@ -201,6 +201,9 @@ final class SpellingsPropertyTest {
             variables.putAll(TLS);
             variables.put("CONSUL_ACL_MANAGEMENT_TOKEN", "7f3a09c4-e1d2-4865-9a41-0c5d2b7e6f18");
         }
+        if (variable.equals(Variables.CONSUL_STANDBY)) {
+            variables.put("CONSUL_LEAVE", "never");
+        }
         variables.put(variable.name(), text);
         return PlannedAgent.of(home, variables);
     }
