@@ -303,6 +303,7 @@ final class ApplicationsPageConsulIT {
             } finally {
                 startServer();
                 awaitClient();
+                awaitDefaultToken();
             }
         }
         assertEquals(session, holder("locks/orders/outage"));
@@ -358,6 +359,13 @@ final class ApplicationsPageConsulIT {
                         .valueStream()
                         .anyMatch(check -> check.path("CheckID").asText().equals("serfHealth")
                                 && check.path("Status").asText().equals("passing")));
+    }
+
+    /// A server that is still reading its log can deny the token, and the client remembers that for 30 s.
+    private void awaitDefaultToken() {
+        LocalCluster.until(
+                "the client to accept the default token",
+                () -> withoutToken().get("/v1/agent/services").orElse("").contains(ORDERS_ID));
     }
 
     /// Starts it behind `consul-launcher wait`, with the page's `application.yaml`.
