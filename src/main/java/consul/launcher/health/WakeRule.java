@@ -55,7 +55,8 @@ public record WakeRule(AgentProfile agent, Health health) {
             case FIND_SERVERS -> Optional.empty();
             case TAG_CHECK -> agent.isServer() ? tagCheckOfServer() : tagCheckOfClient();
             case FIRST_JOIN -> firstJoin();
-            case REJOIN, REJOIN_BY_NAME -> rejoin();
+            case REJOIN -> rejoin();
+            case REJOIN_BY_NAME -> rejoinByName();
             case TOKENS -> tokens();
             case QUORUM -> health.hasLeader() ? survey() : outage();
             case SNAPSHOT -> when(health.leader().state() == Leader.SELF, Cause.LEADING, health.leader());
@@ -119,6 +120,11 @@ public record WakeRule(AgentProfile agent, Health health) {
         // A client leaves the search to any living server, or each outage would start a JVM on every instance.
         boolean mustSearch = agent.isServer() || seesFewerServersThan(1);
         return when(mustSearch && health.isLeaderlessFor(delay), Cause.NO_LEADER, health.leader());
+    }
+
+    /// Before the first leader, Consul's own retry-join is taken to be trying the same names.
+    private Optional<Need> rejoinByName() {
+        return health.leader().state() == Leader.LOST ? rejoin() : Optional.empty();
     }
 
     /// The servers' instances must be learnt while they live, and the report of an outage must be closed.
