@@ -75,7 +75,7 @@ final class DoctorCommand {
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
-        new AgentExam(settings, role, report).run(words.isEmpty() ? running : List.of(completed));
+        new AgentExam(settings, role, ec2.tagged(), report).run(words.isEmpty() ? running : List.of(completed));
         return report.exitCode();
     }
 

@@ -95,7 +95,7 @@ final class ReadyCommand implements Callable<Integer> {
         return HealthFile.read(context.settings().container().dataDirectory().value())
                 .filter(kept -> kept.owner().isAlive(context.proc()))
                 .map(kept -> kept.health().condition().state())
-                .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.FOUNDING)::contains)
+                .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.LOG_DIVERGED)::contains)
                 .map(AgentCondition::text);
     }
 

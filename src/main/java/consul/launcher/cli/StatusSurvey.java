@@ -1,5 +1,13 @@
 package consul.launcher.cli;
 
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.metadata.IdentityField;
+import consul.launcher.metadata.Identity;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.settings.FailSafe;
+import java.util.Set;
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
@@ -44,6 +52,9 @@ final class StatusSurvey {
 
     private static final Duration SERVERS_LIMIT = Duration.ofSeconds(2);
 
+    /// Shorter than the whole, so that a slow EC2 doesn't hide what the servers have said.
+    private static final Duration EC2_LIMIT = Duration.ofMillis(2500);
+
     private final LauncherContext context;
     private final Settings settings;
     private final Path data;
@@ -87,8 +98,24 @@ final class StatusSurvey {
     }
 
     private static <T> CompletableFuture<T> start(Supplier<T> source, T ifLate) {
+        return start(source, ifLate, LIMIT);
+    }
+
+    private static <T> CompletableFuture<T> start(Supplier<T> source, T ifLate, Duration limit) {
         return CompletableFuture.supplyAsync(source, Thread::startVirtualThread)
-                .completeOnTimeout(ifLate, LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(ifLate, limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private DescribeInstancesResult tagged() {
+        if (!new FailSafe(settings).allowsAws()) {
+            return AwsFailure.incomplete("EC2 wasn't asked");
+        }
+        return new Ec2Client(settings, this::identity, _ -> {}).tagged(EC2_LIMIT);
+    }
+
+    private Identity identity() {
+        IdentityLookup.Result result = context.metadata().find(settings.metadata().tryingOnce(), Set.of(IdentityField.REGION));
+        return result instanceof IdentityLookup.Found(Identity found) ? found : Identity.unknown();
     }
 
     private Members members() {
@@ -136,7 +163,8 @@ final class StatusSurvey {
         if (agent.leader() instanceof ApiAnswer.Ok(String leader) && leader.isEmpty()) {
             return new Verdict(false, "see consul-launcher recovery status");
         }
-        ApiAnswer<List<Problem>> answer = new CoverageExam(agents).problems();
+        CompletableFuture<DescribeInstancesResult> tagged = start(this::tagged, AwsFailure.incomplete("late"), EC2_LIMIT);
+        ApiAnswer<List<Problem>> answer = new CoverageExam(agents, tagged::join).problems();
         if (!(answer instanceof ApiAnswer.Ok(List<Problem> problems))) {
             return new Verdict(false, "unknown: " + answer.describe());
         }

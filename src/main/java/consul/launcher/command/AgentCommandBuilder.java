@@ -55,6 +55,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
     private List<FlagRule> rules() {
         var role = new RoleFlags(agent);
         var node = new NodeFlags(agent, identity, host, keptName(), diagnostics);
+        var meta = new NodeMetaFlags(agent, identity, diagnostics);
         var network = new NetworkFlags(agent, identity, host, diagnostics);
         var join = new JoinFlags(agent, identity, network.advertisedAddress(), host.foundServers(), diagnostics);
         var lookups = new LookupFlags(agent, host, diagnostics);
@@ -71,7 +72,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(join::byFoundServers),
                 automatic(join::retryInterval).unless(RETRY_INTERVAL, RETRY_MAX),
                 automatic(network::client).unless(CLIENT).thenNote("-client=0.0.0.0 by default not passed"),
-                automatic(node::meta),
+                automatic(meta::all),
                 requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
                 requested(lookups::dnsCache).unless(DNS_CACHE),
                 requested(lookups::blockingQueries).unless(STREAMING),

@@ -53,6 +53,13 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
         return isServer() || (!roleIsSet && !explicit.isComplete());
     }
 
+    /// Whether Consul bootstraps a cluster once `-bootstrap-expect` servers have joined.
+    public boolean expectsServers() {
+        Optional<Integer> servers =
+                explicit.has(ConsulOption.BOOTSTRAP_EXPECT) ? explicit.expectedServers() : variables.bootstrapExpect();
+        return isServer() && explicit.bootstrap().isEmpty() && servers.orElse(0) > 0;
+    }
+
     /// Whether the agent is told of others to join.
     public boolean joins() {
         return variables.isSet(AgentSettings.TAG_KEY)

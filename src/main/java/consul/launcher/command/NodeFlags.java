@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives `-node`, `-node-id` and `-node-meta`.
+/// Derives `-node` and `-node-id`.
 ///
 /// @param keptName the name in the agent's data, which beats the metadata's
 record NodeFlags(
@@ -43,20 +43,5 @@ record NodeFlags(
     static String nodeId(String name) {
         String digits = name.replaceFirst("^i-", "").replace("-", "");
         return digits.repeat(32).replaceFirst("(.{8})(.{4})(.{4})(.{4})(.{12}).*", "$1-$2-$3-$4-$5");
-    }
-
-    /// One flag for each key that the user doesn't set.
-    List<Flag> meta() {
-        List<Flag> flags = new ArrayList<>();
-        identity.nodeMeta().forEach((key, value) -> {
-            Optional<Setting> given = agent.explicit().find("node_meta." + key);
-            if (given.isPresent()) {
-                diagnostics.note("-node-meta=" + key + " from metadata not passed: "
-                        + given.get().by());
-            } else {
-                flags.add(Flag.of(value.origin(), "-node-meta=" + key + ":" + value.value()));
-            }
-        });
-        return flags;
     }
 }

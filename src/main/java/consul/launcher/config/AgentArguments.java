@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 public record AgentArguments(
         List<String> words, List<Parsed> flags, Optional<Integer> stray, Optional<String> refusal) {
 
+    /// The launcher's last argument for a server that may join a cluster, but not bootstrap one. `-hcl` beats every
+    /// flag and file, also `-bootstrap-expect`.
+    public static final String NO_BOOTSTRAP = "-hcl=bootstrap_expect=0";
+
     private static final Set<String> HELP = Set.of("-h", "-help", "--help");
 
     /// @param name without dashes
@@ -88,6 +92,11 @@ public record AgentArguments(
     public boolean asksForHelp() {
         return words.stream().takeWhile(word -> !word.equals("--")).anyMatch(HELP::contains)
                 || all("h", "help").findAny().isPresent();
+    }
+
+    /// Whether Consul would read a flag that is put behind these words.
+    public boolean takesMoreFlags() {
+        return flags.stream().mapToInt(flag -> flag.words().size()).sum() == words.size();
     }
 
     /// The format of all configuration files; empty if each file's name decides.

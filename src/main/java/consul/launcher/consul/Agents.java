@@ -13,6 +13,9 @@ public interface Agents {
     /// The leader's address, as the own agent knows it; empty text if it knows none.
     ApiAnswer<String> leader();
 
+    /// The addresses in the own agent's raft configuration. Needs no token.
+    ApiAnswer<List<String>> peers();
+
     /// The gossip pool, as the own agent sees it.
     ApiAnswer<List<Member>> members();
 
@@ -37,4 +40,7 @@ public interface Agents {
     /// @param within limit for all of them together
     /// @return the answers by address; an agent that didn't answer in time is missing
     Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within);
+
+    /// As above, for agents that may not take the launcher's token, or whose HTTP API may be closed to other servers.
+    Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within);
 }

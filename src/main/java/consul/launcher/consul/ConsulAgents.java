@@ -1,5 +1,9 @@
 package consul.launcher.consul;
 
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -22,6 +26,8 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     /// Bounds sockets and memory where thousands of instances carry the tag.
     private static final int MAX_AT_ONCE = 64;
 
+    private static final int CONNECT_MILLIS = 2000;
+
     public ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) {
         this(own, opener, /* asksForLeader= */ true);
     }
@@ -29,6 +35,11 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     @Override
     public ApiAnswer<String> leader() {
         return own.leader();
+    }
+
+    @Override
+    public ApiAnswer<List<String>> peers() {
+        return own.peers();
     }
 
     @Override
@@ -63,12 +74,34 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     @Override
     public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
-        Map<String, ApiAnswer<AgentReport>> answers = new ConcurrentHashMap<>();
+        return inParallel(addresses, address -> report(opener.apply(address)), within);
+    }
+
+    @Override
+    public Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within) {
+        return inParallel(addresses, address -> probe(address, rpcPort), within);
+    }
+
+    private PeerProbe probe(String address, int rpcPort) {
+        if (opener.apply(address).peers() instanceof ApiAnswer.Ok(List<String> peers)) {
+            return peers.isEmpty() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS;
+        }
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address, rpcPort), CONNECT_MILLIS);
+            return PeerProbe.RPC_ONLY;
+        } catch (IOException e) {
+            return PeerProbe.SILENT;
+        }
+    }
+
+    private static <T> Map<String, T> inParallel(
+            Collection<String> addresses, Function<String, T> question, Duration within) {
+        Map<String, T> answers = new ConcurrentHashMap<>();
         ExecutorService threads =
                 Executors.newFixedThreadPool(MAX_AT_ONCE, Thread.ofVirtual().factory());
         try {
             for (String address : addresses) {
-                var _ = threads.submit(() -> answers.put(address, report(opener.apply(address))));
+                var _ = threads.submit(() -> answers.put(address, question.apply(address)));
             }
             threads.shutdown();
             threads.awaitTermination(within.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,5 +1,6 @@
 package consul.launcher.context;
 
+import consul.launcher.config.AgentArguments;
 import consul.launcher.config.ApiAddress;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.consul.ApiLocation;
@@ -83,7 +84,14 @@ public final class AgentLocator {
     /// The arguments of each agent that may be meant.
     public static List<List<String>> running(LauncherContext context) {
         return candidates(configured(context), context.proc()).stream()
-                .map(Agent::arguments)
+                .map(AgentLocator::definingArguments)
+                .toList();
+    }
+
+    /// A deferred bootstrap is the launcher's doing, and would hide how many servers the user expects.
+    private static List<String> definingArguments(Agent agent) {
+        return agent.arguments().stream()
+                .filter(word -> !word.equals(AgentArguments.NO_BOOTSTRAP))
                 .toList();
     }
 

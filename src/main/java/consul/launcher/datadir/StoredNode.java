@@ -54,6 +54,11 @@ public final class StoredNode {
         }
     }
 
+    /// Whether its raft data shows that a leader has registered it in the catalog.
+    public boolean hasBeenInCluster() {
+        return !registrations().names().isEmpty();
+    }
+
     /// The name that a server had at its last start.
     ///
     /// @param addresses the server's present ones. They decide last, since a volume can move, and another

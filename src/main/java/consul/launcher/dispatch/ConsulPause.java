@@ -1,5 +1,8 @@
 package consul.launcher.dispatch;
 
+import consul.launcher.config.AgentArguments;
+import java.time.InstantSource;
+import java.time.Instant;
 import consul.launcher.datadir.FatalPlans;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
@@ -22,16 +25,21 @@ public final class ConsulPause implements ConsulControl {
     private final AgentControl consul;
     private final RecoveryFiles files;
     private final FatalPlans fatalPlans;
+    private final InstantSource clock;
     private final Log log;
 
     private volatile Phase phase = Phase.RUNNING;
     /// The hash of the plan that Consul was last started with; empty text if none.
     private volatile String plan = "";
 
-    public ConsulPause(AgentControl consul, RecoveryFiles files, Log log) {
+    /// When Consul was started in order to bootstrap; empty if it runs with its usual command.
+    private volatile Optional<Instant> bootstrapsSince = Optional.empty();
+
+    public ConsulPause(AgentControl consul, RecoveryFiles files, InstantSource clock, Log log) {
         this.consul = consul;
         this.files = files;
         this.fatalPlans = new FatalPlans(files, log);
+        this.clock = clock;
         this.log = log.withoutRepetitions();
     }
 
@@ -40,6 +48,7 @@ public final class ConsulPause implements ConsulControl {
         consul.pause();
         phase = Phase.STOPPED;
         plan = "";
+        bootstrapsSince = Optional.empty();
     }
 
     @Override
@@ -63,6 +72,25 @@ public final class ConsulPause implements ConsulControl {
         plan = hash;
         consul.resume();
         phase = Phase.RUNNING;
+    }
+
+    @Override
+    public synchronized void restartToBootstrap() throws IOException {
+        stop();
+        bootstrapsSince = Optional.of(clock.instant());
+        consul.resumeWithout(AgentArguments.NO_BOOTSTRAP);
+        phase = Phase.RUNNING;
+    }
+
+    /// Restarts a Consul that has tried to bootstrap for too long, so that it can only join again.
+    synchronized void endOverdueBootstrap() throws IOException {
+        if (bootstrapsSince.isEmpty() || clock.instant().isBefore(bootstrapsSince.get().plus(BOOTSTRAP_ATTEMPT))) {
+            return;
+        }
+        log.warn("Consul hasn't bootstrapped a cluster within " + BOOTSTRAP_ATTEMPT.toSeconds() + " s, and its log"
+                + " says why: restarting it, so that it only joins until the next attempt");
+        stop();
+        startAsBefore();
     }
 
     public boolean isPaused() {

@@ -130,6 +130,7 @@ public final class Dispatcher implements Operators {
             case Message.Diagnosis diagnosis -> diagnosis.logIfNew(log);
             case Message.StopConsul _ -> process.send(stopConsul(process));
             case Message.StartConsul(String plan) -> process.send(startConsul(plan, process));
+            case Message.RestartToBootstrap _ -> process.send(restartToBootstrap());
             case Message.Heartbeat _, Message.Assignment _, Message.Receipt _, Call _ -> {}
         }
     }
@@ -152,6 +153,15 @@ public final class Dispatcher implements Operators {
                 consul.startWithPlan(plan);
             }
             process.fulfilled(START_CONSUL);
+            return new Message.Receipt("");
+        } catch (IOException e) {
+            return new Message.Receipt(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Message.Receipt restartToBootstrap() {
+        try {
+            consul.restartToBootstrap();
             return new Message.Receipt("");
         } catch (IOException e) {
             return new Message.Receipt(String.valueOf(e.getMessage()));

@@ -8,7 +8,8 @@ public enum AgentCondition {
     /// As with a full or stalled disk, and while a new server gets the cluster's data.
     LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, check its disk"),
 
-    FOUNDING("this cluster is new, and it isn't known yet whether another instance holds the data of an earlier one"),
+    /// Its state is a mix of two clusters, which neither a restart nor the leader repairs.
+    LOG_DIVERGED("this server's raft log is another cluster's: see its log"),
 
     NOT_VOTING("this server is no healthy voter yet"),
 

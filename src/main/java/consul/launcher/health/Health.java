@@ -12,6 +12,7 @@ import java.util.Set;
 /// @param logCompleteAt when this server's raft log was last known to be complete
 /// @param hasReport whether the report of an outage is in the data directory
 /// @param tokenMissingSince since when the cluster is known to lack a token of this agent's variables
+/// @param defersBootstrap whether the server has no raft data, and may not bootstrap a cluster by itself
 public record Health(
         Instant now,
         Timed<Leader> leader,
@@ -19,7 +20,8 @@ public record Health(
         Timed<Instance> instance,
         Optional<Instant> logCompleteAt,
         boolean hasReport,
-        Optional<Instant> tokenMissingSince) {
+        Optional<Instant> tokenMissingSince,
+        boolean defersBootstrap) {
 
     /// Which leader the agent knows.
     public enum Leader {
@@ -61,11 +63,15 @@ public record Health(
     public static Health withoutAgent(Instant now, Timed<Instance> instance) {
         Timed<Leader> leader = new Timed<>(Leader.UNWATCHED, now);
         return new Health(
-                now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false, Optional.empty());
+                now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false, Optional.empty(), false);
     }
 
     public Health withTokenMissingSince(Optional<Instant> since) {
-        return new Health(now, leader, servers, instance, logCompleteAt, hasReport, since);
+        return new Health(now, leader, servers, instance, logCompleteAt, hasReport, since, defersBootstrap);
+    }
+
+    public Health withDeferredBootstrap(boolean isDeferred) {
+        return new Health(now, leader, servers, instance, logCompleteAt, hasReport, tokenMissingSince, isDeferred);
     }
 
     public boolean hasLeader() {

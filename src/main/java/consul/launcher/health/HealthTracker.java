@@ -52,9 +52,12 @@ public final class HealthTracker {
         leader = leader.update(Leader.UNWATCHED, clock.instant());
     }
 
-    /// Whether this server's raft log is known to be far behind the leader's.
-    public boolean isLogBehind() {
-        return raftLog.isBehind();
+    /// Why this server's raft log is unfit to answer from; empty if nothing shows that it is.
+    public Optional<AgentCondition> faultOfLog() {
+        if (raftLog.hasDiverged()) {
+            return Optional.of(AgentCondition.LOG_DIVERGED);
+        }
+        return raftLog.isBehind() ? Optional.of(AgentCondition.LOG_BEHIND) : Optional.empty();
     }
 
     public Health health(Timed<Health.Instance> instance) {
@@ -65,7 +68,8 @@ public final class HealthTracker {
                 instance,
                 raftLog.completeAt(),
                 hasReport(),
-                Optional.empty());
+                Optional.empty(),
+                /* defersBootstrap= */ false);
     }
 
     private Leader leaderOf(AgentStatus status) {

@@ -1,5 +1,6 @@
 package consul.launcher.health;
 
+import consul.launcher.datadir.DivergedMark;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
@@ -33,6 +34,7 @@ final class LogTracker {
     private final Log log;
 
     private LogCompleteness completeness;
+    private boolean hasDiverged;
     private String ownAddress = "";
     private Instant nextSave = Instant.MIN;
     private Instant nextComparison = Instant.MIN;
@@ -43,6 +45,7 @@ final class LogTracker {
         this.clock = clock;
         this.log = log.withoutRepetitions();
         this.completeness = LogCompleteness.atStart(load(files, clock.instant()));
+        this.hasDiverged = new DivergedMark(files).exists();
     }
 
     /// A time in the future comes from a wrong clock, and would make a loss look smaller. It is deleted.
@@ -67,7 +70,18 @@ final class LogTracker {
         return completeness.isBehind(clock.instant());
     }
 
+    /// Whether the server has followed the leader of another cluster with this log.
+    boolean hasDiverged() {
+        return hasDiverged;
+    }
+
     void update(AgentStatus status) {
+        if (hasDiverged) {
+            log.error("this server has followed the leader of another cluster, and its data is a mix of both: see"
+                    + " \"An empty cluster\" in " + Docs.page("recovery.md") + "; then terminate its instance, or move "
+                    + files.data() + " away");
+            return;
+        }
         if (!status.hasLeader() || clock.instant().isBefore(nextComparison)) {
             return;
         }
@@ -104,7 +118,7 @@ final class LogTracker {
             completeness = completeness.after(contact, ownLog);
             return;
         }
-        warnOfAnotherCluster(leader, leadersLog.get());
+        checkSameCluster(leader, leadersLog.get());
         completeness = completeness.after(contact, ownLog, leadersLog.get(), asked);
     }
 
@@ -117,12 +131,18 @@ final class LogTracker {
         return Optional.empty();
     }
 
-    private void warnOfAnotherCluster(String leader, RaftStats leadersLog) {
+    private void checkSameCluster(String leader, RaftStats leadersLog) {
         Optional<CompleteMark> mark = completeness.complete();
-        if (mark.isPresent() && mark.get().isMissingFrom(leadersLog.lastIndex())) {
-            log.error("the leader " + leader + " lacks entries that this server has seen committed, up to index "
-                    + mark.get().index() + ": it leads another cluster, whose data replaces this server's; see \"An"
-                    + " empty cluster\" in " + Docs.page("recovery.md"));
+        if (leader.equals(ownAddress) || mark.isEmpty() || !mark.get().isMissingFrom(leadersLog.lastIndex())) {
+            return;
+        }
+        log.error("the leader " + leader + " lacks entries that this server has seen committed, up to index "
+                + mark.get().index() + ": it leads another cluster");
+        hasDiverged = true;
+        try {
+            new DivergedMark(files).write();
+        } catch (IOException e) {
+            log.warn("can't record that, so a restart may forget it: " + e.getMessage());
         }
     }
 

@@ -27,13 +27,6 @@ public record StartGate(RecoveryFiles files, InstantSource clock) {
     /// their log grows, or they are without a leader for a moment.
     private static final String OTHER_CLUSTER = "launcher/other-cluster";
 
-    /// For a server without raft state, which may become the founder of a cluster.
-    public void admitBlank() throws IOException {
-        files.delete(CompleteMark.FILE);
-        files.delete(OTHER_CLUSTER);
-        new FounderMark(files).write();
-    }
-
     /// Why a server with raft state must not start; empty if it may.
     ///
     /// @param taggedServers asks them, and returns those that answer

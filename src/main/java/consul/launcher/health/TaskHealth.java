@@ -31,7 +31,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
         return switch (condition.state()) {
             case WORKING -> true;
             case VOTE_UNKNOWN, SURVIVING -> condition.hasLasted(CONFIRMATION, now);
-            case LOG_BEHIND, FOUNDING, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
+            case LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
         };
     }
 
@@ -48,7 +48,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
         return switch (condition.state()) {
             case LOCKED_OUT, HUNG -> condition.hasLasted(CONFIRMATION, now);
             case API_CLOSED -> condition.hasLasted(LONGEST_RESTART, now);
-            case WORKING, LOG_BEHIND, FOUNDING, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
+            case WORKING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
         };
     }
 

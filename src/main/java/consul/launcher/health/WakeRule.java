@@ -137,6 +137,9 @@ public record WakeRule(AgentProfile agent, Health health) {
     }
 
     private Optional<Need> outage() {
+        if (health.defersBootstrap()) {
+            return when(health.isLeaderlessFor(Duration.ZERO), Cause.NO_RAFT_DATA, health.leader());
+        }
         if (health.leader().state() == Leader.LOST) {
             return when(health.isLeaderlessFor(LOST_LEADER_DELAY), Cause.NO_LEADER, health.leader());
         }

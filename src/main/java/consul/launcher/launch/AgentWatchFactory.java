@@ -80,7 +80,7 @@ final class AgentWatchFactory {
         Identity identity = identity();
         SteadyClock clock = SteadyClock.start();
         RecoveryFiles files = new RecoveryFiles(data);
-        ConsulPause pause = new ConsulPause(control, files, log);
+        ConsulPause pause = new ConsulPause(control, files, clock, log);
         ApiLocation location = AgentLocator.location(settings.consulApi(), List.of(plan.agentArguments()));
         ConsulClient client = client(location);
         return new WatchedAgent(
@@ -92,6 +92,7 @@ final class AgentWatchFactory {
                 healthFile,
                 notices(identity),
                 statusLine(client, files),
+                plan.defersBootstrap(),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
                 pause,
                 new Dispatcher(operatorCommand(location, identity, clock), pause, clock, log),
@@ -153,8 +154,8 @@ final class AgentWatchFactory {
         return Optional.empty();
     }
 
-    /// The identity with the instance id. A start with `-node` and `-advertise` hasn't asked for that, so it is asked
-    /// for now. Each request is made once, since this may not be EC2.
+    /// The identity with the instance id. An agent that needed nothing from EC2 to start hasn't asked for that, so it
+    /// is asked for now. Each request is made once, since this may not be EC2.
     private Identity identity() {
         boolean isKnown = plan.identity().instanceId().isPresent();
         if (isKnown || role == AgentRole.DEV || !TerminationNotices.isPossible(settings.metadata())) {

@@ -49,13 +49,8 @@ final class EmptyClusterGuard {
     ///
     /// @throws LaunchException if Consul must not start with its data
     void run() {
-        boolean isBlank = !new StoredNode(files.data(), Optional.empty()).hasRaftData();
         try {
-            if (!isWatchedServer()) {
-                endFounding();
-            } else if (isBlank) {
-                gate.admitBlank();
-            } else {
+            if (isWatchedServer() && new StoredNode(files.data(), Optional.empty()).hasRaftData()) {
                 refuseToJoinAnotherCluster();
             }
         } catch (IOException e) {
@@ -70,14 +65,6 @@ final class EmptyClusterGuard {
                 && settings.recovery().mode() != RecoveryMode.OFF
                 && settings.recovery().tag().isPresent()
                 && new FailSafe(settings).allowsAws();
-    }
-
-    /// Nobody else would delete the mark that a start with other settings has left.
-    private void endFounding() throws IOException {
-        var mark = new FounderMark(files);
-        if (plan.keepsData() && mark.exists()) {
-            mark.delete();
-        }
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {

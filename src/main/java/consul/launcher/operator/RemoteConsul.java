@@ -26,6 +26,11 @@ record RemoteConsul(LauncherLink launcher, LockFile lock) implements ConsulContr
         start(hash);
     }
 
+    @Override
+    public void restartToBootstrap() throws IOException {
+        launcher.request(new Message.RestartToBootstrap());
+    }
+
     private void start(String plan) throws IOException {
         try {
             launcher.request(new Message.StartConsul(plan));

@@ -1,5 +1,12 @@
 package consul.launcher.operator;
 
+import consul.launcher.operator.snapshot.SnapshotException;
+import consul.launcher.operator.snapshot.StoredSnapshot;
+import consul.launcher.operator.snapshot.SnapshotStore;
+import consul.launcher.operator.recovery.NewerSnapshotSearch;
+import consul.launcher.settings.FailSafe;
+import java.io.IOException;
+import java.util.List;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.ExpectedNode;
@@ -78,7 +85,7 @@ final class TaskFactory {
             case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
             case TERMINATION_HOOK -> hook(settings.hooks().termination().orElseThrow());
             case TOKENS -> new TokenTask(agent, log);
-            case QUORUM -> new QuorumTask(settings.recovery(), observer, files, consul(), log);
+            case QUORUM -> new QuorumTask(settings, observer, files, this::snapshotsOf, consul(), log);
             case SNAPSHOT -> new SnapshotTask(settings, ownAgent(SNAPSHOT_API_TIMEOUT), observer, files, log);
         };
     }
@@ -104,6 +111,21 @@ final class TaskFactory {
     private Task hook(String name) {
         LifecycleActions group = new LifecycleActions(settings, this::identity, observer.ec2());
         return new HookTask(name, settings.agent().bootstrapExpect().orElse(0), agent, group::send, observer.clock());
+    }
+
+    private List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) throws IOException {
+        if (settings.snapshot().location().isEmpty() || !new FailSafe(settings).allowsSnapshots()) {
+            return List.of();
+        }
+        try {
+            return SnapshotStore.open(settings).list().stream()
+                    .map(StoredSnapshot::name)
+                    .filter(name -> name.datacenter().equals(datacenter))
+                    .map(name -> new NewerSnapshotSearch.Entry(name.toString(), name.time(), name.index()))
+                    .toList();
+        } catch (SnapshotException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private ConsulControl consul() {

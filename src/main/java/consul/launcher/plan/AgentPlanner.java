@@ -1,5 +1,6 @@
 package consul.launcher.plan;
 
+import java.util.stream.Stream;
 import consul.launcher.advice.AgentAdvice;
 import consul.launcher.advice.DefinitionCheck;
 import consul.launcher.advice.FeatureCheck;
@@ -85,7 +86,8 @@ final class AgentPlanner {
         if (findings.hasProblems()) {
             return findings.refuse(agent.role(), data, discovery);
         }
-        Identity identity = NewServer.tell(instance, agent.role(), data, context);
+        var newServer = new NewServer(agent, cluster, data);
+        Identity identity = newServer.withEmptySince(instance, context.clock().instant());
 
         // The command line.
         Sourced<List<String>> servers = knownServers.isEmpty()
@@ -93,6 +95,7 @@ final class AgentPlanner {
                 : new Sourced<>(knownServers, Origin.byDefault("the servers of the client that ran before"));
         var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
+        List<Flag> deferral = newServer.deferralOfBootstrap(identity);
 
         // What the user should know about it.
         var advice = new AgentAdvice(agent, user, diagnostics);
@@ -105,10 +108,10 @@ final class AgentPlanner {
                 data,
                 settings.container().mode(),
                 PROGRAM,
-                flags,
+                Stream.concat(flags.stream(), deferral.stream()).toList(),
                 user,
                 setup.steps(),
-                execution(user, flags),
+                execution(user, flags).followedBy(Flag.wordsOf(deferral)),
                 identity,
                 discovery,
                 diagnostics.notes(),

@@ -1,5 +1,8 @@
 package consul.launcher.plan;
 
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.command.NodeMetaFlags;
+import consul.launcher.config.Flag;
 import consul.launcher.advice.AgentAdvice;
 import consul.launcher.advice.FeatureCheck;
 import consul.launcher.command.AgentDefinition;
@@ -24,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Plans a command that gets no flag from the launcher.
+/// Plans a command that gets no flag from the launcher's variables.
 final class GivenCommandPlanner {
 
     private final LauncherContext context;
@@ -43,8 +46,9 @@ final class GivenCommandPlanner {
         this.container = new ContainerPlanner(context, command, findings);
     }
 
-    /// `consul agent …`: an agent whose command line is the user's alone.
-    PlanResult planAgent() {
+    /// `consul agent …`: an agent whose command line is the user's. Only a supervised server with a tag gets more:
+    /// the flags that its recovery and its restore depend on.
+    PlanResult planAgent(IdentityLookup metadata) {
         AgentSettings noVariables = AgentSettings.from(new Environment(Map.of()));
         var agent = new AgentDefinition(noVariables, ExplicitSettings.of(command.flags()));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
@@ -63,17 +67,26 @@ final class GivenCommandPlanner {
         Settings cluster = settings.with(discovery.implied());
         new FeatureCheck(cluster, diagnostics).run(agent);
         new AgentAdvice(agent, user, diagnostics).give(context, cluster, data, List.of());
+
+        var newServer = new NewServer(agent, cluster, data);
+        Identity identity = Identity.unknown();
+        if (newServer.isSupervisedServer() && cluster.agent().tag().isPresent()) {
+            Identity instance = new IdentityPlanner(cluster, metadata, findings).withInstanceId(agent, identity);
+            identity = newServer.withEmptySince(instance, context.clock().instant());
+        }
+        List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());
+        flags.addAll(newServer.deferralOfBootstrap(identity));
         return new LaunchPlan(
                 /* startsAgent= */ true,
                 agent.role(),
                 data,
                 settings.container().mode(),
                 command.words(),
-                /* flags= */ List.of(),
+                flags,
                 user,
                 setup.steps(),
-                ContainerPlanner.execution(user, command.added(), command.given()),
-                Identity.unknown(),
+                ContainerPlanner.execution(user, command.added(), command.given()).followedBy(Flag.wordsOf(flags)),
+                identity,
                 discovery,
                 diagnostics.notes(),
                 diagnostics.faults(),

@@ -22,7 +22,7 @@ record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings find
             return Identity.unknown();
         }
         return switch (metadata.find(settings.metadata(), agent.wanted())) {
-            case IdentityLookup.Found(Identity found) -> lacksInstanceId(agent, found) ? withInstanceId(found) : found;
+            case IdentityLookup.Found(Identity found) -> withInstanceId(agent, found);
             case IdentityLookup.NotFound failure -> {
                 var problem = new Problem("can't find out who this instance is", String.join("; ", failure.remedies()));
                 findings.add(LaunchProblem.Kind.METADATA, List.of(problem));
@@ -32,18 +32,13 @@ record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings find
         };
     }
 
-    /// A tagged server needs the node metadata `instance-id` even if its flags needed nothing from EC2. The other
-    /// servers know its instance by it when they recover a quorum.
-    private boolean lacksInstanceId(AgentDefinition agent, Identity identity) {
+    /// A tagged server needs its instance's id even if its flags need nothing from EC2. The other servers know its
+    /// instance by the node metadata `instance-id`. EC2 is asked once, and the start goes on without an answer.
+    Identity withInstanceId(AgentDefinition agent, Identity identity) {
         boolean isTaggedServer = agent.isServer() && settings.agent().tag().isPresent();
         boolean isKnown =
                 identity.nodeName().isPresent() || identity.instanceId().isPresent();
-        return isTaggedServer && !isKnown;
-    }
-
-    /// Asks EC2 once. The start goes on without an answer.
-    private Identity withInstanceId(Identity identity) {
-        if (!TerminationNotices.isPossible(settings.metadata())) {
+        if (!isTaggedServer || isKnown || !TerminationNotices.isPossible(settings.metadata())) {
             return identity;
         }
         var wanted = EnumSet.of(IdentityField.NODE_NAME, IdentityField.NODE_META);

@@ -1,5 +1,7 @@
 package consul.launcher.plan;
 
+import consul.launcher.variable.Origin;
+import consul.launcher.config.AgentArguments;
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Discovery;
 import consul.launcher.command.SecretMasker;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 /// Everything that a launch will do, decided but not done.
 ///
 /// @param role the agent's; empty if it only prints its help
-/// @param program the words before the flags: `consul agent`, or the whole command where the launcher adds none
+/// @param program the words before the flags: `consul agent`, or the whole command as the user gave it
 /// @param flags the agent's; empty where the launcher adds none
 /// @param steps what is changed first
 /// @param execution what is run in the end
@@ -66,6 +68,13 @@ public record LaunchPlan(
     /// Whether it is an agent whose data outlives it.
     public boolean keepsData() {
         return role.isPresent() && role.get() != AgentRole.DEV;
+    }
+
+    /// Whether it is a server that bootstraps no cluster until its operator says so.
+    public boolean defersBootstrap() {
+        return flags.stream()
+                .filter(flag -> !flag.origin().equals(Origin.argument()))
+                .anyMatch(flag -> flag.words().contains(AgentArguments.NO_BOOTSTRAP));
     }
 
     /// What follows `agent` on the command line of an agent.

@@ -37,7 +37,7 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Li
         }
         return switch (command.kind()) {
             case AGENT -> new AgentPlanner(context, metadata, command, findings).plan(knownServers);
-            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent();
+            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent(metadata);
             case CONSUL, OTHER -> new GivenCommandPlanner(context, command, findings).planOther();
         };
     }

@@ -1,9 +1,13 @@
 package consul.launcher.plan;
 
-import consul.launcher.command.AgentRole;
+import consul.launcher.command.AgentDefinition;
+import consul.launcher.config.AgentArguments;
+import consul.launcher.config.Flag;
 import consul.launcher.consul.AgentSelf;
-import consul.launcher.context.LauncherContext;
+import consul.launcher.datadir.BootstrapMark;
 import consul.launcher.datadir.NewServerMark;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.datadir.StoredNode;
 import consul.launcher.metadata.Identity;
 import consul.launcher.settings.ContainerSettings;
 import consul.launcher.settings.FailSafe;
@@ -14,32 +18,56 @@ import consul.launcher.variable.Sourced;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
-/// Tells the other servers, by node metadata, since when a server's raft directory has been empty. A lost cluster is
-/// restored only if all servers say so.
-final class NewServer {
+/// What is special about the launch of a supervised server that begins without raft data.
+///
+/// @param settings with the tag that the agent's own configuration implies
+record NewServer(AgentDefinition agent, Settings settings, Path data) {
 
-    private NewServer() {}
-
-    /// The identity with that metadata, if the agent is a new server whose cluster may be restored.
-    static Identity tell(Identity identity, Optional<AgentRole> role, Path data, LauncherContext context) {
-        Settings settings = context.settings();
-        boolean isServer = role.equals(Optional.of(AgentRole.SERVER));
-        boolean isSupervised = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
+    /// Tells the other servers, by node metadata, since when the raft directory has been empty. A lost cluster is
+    /// restored only if all servers say so.
+    Identity withEmptySince(Identity identity, Instant now) {
         boolean mayRestore = settings.snapshot().location().isPresent()
                 && settings.snapshot().restore() != RecoveryMode.OFF
                 && new FailSafe(settings).allowsSnapshots();
-        if (!isServer || !isSupervised || !mayRestore) {
+        if (!isSupervisedServer() || !mayRestore) {
             return identity;
         }
-        Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-        Optional<Instant> since = new NewServerMark(data).emptySince(now);
+        Optional<Instant> since = new NewServerMark(data).emptySince(now.truncatedTo(ChronoUnit.MILLIS));
         if (since.isEmpty()) {
             return identity;
         }
         Origin origin = Origin.byDefault("its raft directory was empty then");
         return identity.withNodeMeta(
                 AgentSelf.EMPTY_SINCE, new Sourced<>(since.get().toString(), origin));
+    }
+
+    /// The flag that keeps Consul from bootstrapping until the operator knows that no earlier cluster can exist; none
+    /// where no operator can find that out.
+    List<Flag> deferralOfBootstrap(Identity identity) {
+        boolean operatorAsksEc2 = isSupervisedServer()
+                && identity.instanceId().isPresent()
+                && settings.recovery().mode() != RecoveryMode.OFF
+                && settings.recovery().tag().isPresent()
+                && new FailSafe(settings).allowsAws();
+        if (!operatorAsksEc2 || !agent.expectsServers() || !lacksRaftData()) {
+            return List.of();
+        }
+        Origin origin = Origin.byDefault("without raft data it only joins, until no earlier cluster can exist");
+        return List.of(Flag.of(origin, AgentArguments.NO_BOOTSTRAP));
+    }
+
+    /// Whether the agent is a server that the launcher watches, and whose command can get further flags.
+    boolean isSupervisedServer() {
+        return agent.isServer()
+                && settings.container().mode() == ContainerSettings.Mode.SUPERVISE
+                && agent.explicit().arguments().takesMoreFlags();
+    }
+
+    private boolean lacksRaftData() {
+        return !new StoredNode(data, Optional.empty()).hasRaftData()
+                || new BootstrapMark(new RecoveryFiles(data)).exists();
     }
 }

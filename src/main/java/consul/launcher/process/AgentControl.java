@@ -14,4 +14,7 @@ public interface AgentControl {
     ///
     /// @throws IOException if it can't be started; the launcher ends then
     void resume() throws IOException;
+
+    /// As above, and leaves a word of the command out, this time only.
+    void resumeWithout(String word) throws IOException;
 }

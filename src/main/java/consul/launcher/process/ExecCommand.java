@@ -24,6 +24,13 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
         return words;
     }
 
+    /// With further words at its end. Only for a supervised command, which needs no [#script].
+    public ExecCommand followedBy(List<String> more) {
+        List<String> longer = new ArrayList<>(tail);
+        longer.addAll(more);
+        return new ExecCommand(leading, longer, environment);
+    }
+
     /// The shell code by which the starter script becomes the command. The script refers to the starter's own `$@`
     /// for the user's arguments, so any byte is safe in them.
     ///

@@ -1,5 +1,6 @@
 package consul.launcher.process;
 
+import java.util.List;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.SupervisorListener.Way;
@@ -51,6 +52,7 @@ public final class Supervisor implements AgentControl {
     }
 
     private final ProcessBuilder consul;
+    private final List<String> command;
     private final Options options;
     private final SupervisorListener listener;
     private final Runnable beforeReload;
@@ -77,6 +79,7 @@ public final class Supervisor implements AgentControl {
     public Supervisor(
             ProcessBuilder consul, Options options, SupervisorListener listener, Runnable beforeReload, Log log) {
         this.consul = consul.inheritIO();
+        this.command = List.copyOf(consul.command());
         this.options = options;
         this.listener = listener;
         this.beforeReload = beforeReload;
@@ -95,7 +98,7 @@ public final class Supervisor implements AgentControl {
         if (Signals.isJvmEnding()) {
             return ENDED_BY_TERM;
         }
-        startChild();
+        startChild(command);
         if (phase == Phase.ENDED) {
             return exitCode;
         }
@@ -133,7 +136,13 @@ public final class Supervisor implements AgentControl {
 
     @Override
     public void resume() throws IOException {
-        await(this::onResume);
+        await(request -> onResume(command, request));
+    }
+
+    @Override
+    public void resumeWithout(String word) throws IOException {
+        List<String> shorter = command.stream().filter(it -> !it.equals(word)).toList();
+        await(request -> onResume(shorter, request));
     }
 
     private void await(Consumer<CompletableFuture<Void>> event) throws IOException {
@@ -255,7 +264,7 @@ public final class Supervisor implements AgentControl {
         if (phase == Phase.PAUSING) {
             enterPause();
         } else if (phase == Phase.RUNNING && listener.restartsAfter(code)) {
-            startChild();
+            startChild(command);
         } else {
             if (!killed) {
                 SignalDeath.of(code, stopSignal).ifPresent(log::error);
@@ -278,10 +287,10 @@ public final class Supervisor implements AgentControl {
         }
     }
 
-    private void onResume(CompletableFuture<Void> request) {
+    private void onResume(List<String> words, CompletableFuture<Void> request) {
         if (phase == Phase.PAUSED) {
             events.cancelTimer();
-            startChild();
+            startChild(words);
         }
         if (child != null) {
             request.complete(null);
@@ -296,9 +305,9 @@ public final class Supervisor implements AgentControl {
         end(INTERNAL_ERROR);
     }
 
-    private void startChild() {
+    private void startChild(List<String> words) {
         try {
-            child = Child.start(consul, options.session(), options.stopTimeout());
+            child = Child.start(consul.command(words), options.session(), options.stopTimeout());
             child.onExit(code -> events.post(() -> onExit(code)));
             phase = Phase.RUNNING;
         } catch (IOException e) {

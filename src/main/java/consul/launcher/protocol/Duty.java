@@ -17,7 +17,8 @@ public enum Duty {
     TERMINATION_HOOK(Duration.ofMinutes(2)),
     /// Creates the agent's and the default ACL token.
     TOKENS(Duration.ofMinutes(2)),
-    /// Learns the servers' instances, and recovers a lost quorum. One step may copy the raft directory.
+    /// Bootstraps a new cluster, learns the servers' instances, and recovers a lost quorum. One step may copy the raft
+    /// directory.
     QUORUM(Duration.ofMinutes(25)),
     /// Restores a lost cluster, and takes snapshots. One step may transfer gigabytes.
     SNAPSHOT(Duration.ofHours(2));

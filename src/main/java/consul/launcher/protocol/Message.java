@@ -55,6 +55,8 @@ public sealed interface Message {
     /// @param plan the hash of the plan that Consul is to take in; empty text for its old state
     record StartConsul(String plan) implements Message {}
 
+    record RestartToBootstrap() implements Message {}
+
     /// @param error why Consul wasn't stopped or started; empty text if it was
     record Receipt(String error) implements Message {}
 

@@ -1,5 +1,6 @@
 package consul.launcher.protocol;
 
+import consul.launcher.protocol.Message.RestartToBootstrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.json.Json;
@@ -55,7 +56,7 @@ public final class MessageCodec {
             }
             case StartConsul start -> json.put("plan", start.plan());
             case Receipt receipt -> json.put("error", receipt.error());
-            case StopConsul _, Heartbeat _ -> {}
+            case StopConsul _, RestartToBootstrap _, Heartbeat _ -> {}
         }
         return json.toString();
     }
@@ -78,6 +79,7 @@ public final class MessageCodec {
                 new Diagnosis(Json.text(json, "topic"), Json.text(json, "fault"), Json.text(json, "line"));
             case "StopConsul" -> new StopConsul();
             case "StartConsul" -> new StartConsul(Json.text(json, "plan"));
+            case "RestartToBootstrap" -> new RestartToBootstrap();
             case "Receipt" -> new Receipt(Json.text(json, "error"));
             case "Heartbeat" -> new Heartbeat();
             default -> throw new JsonException("its type is unknown");

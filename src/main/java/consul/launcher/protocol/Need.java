@@ -8,6 +8,8 @@ public record Need(Cause cause, Instant since) {
     public enum Cause {
         /// The agent has never had a leader.
         STARTING,
+        /// The server has no raft data, and its bootstrap is deferred.
+        NO_RAFT_DATA,
         NO_LEADER,
         /// The agent has a leader, and either that or the list of servers is new.
         SERVERS_CHANGED,

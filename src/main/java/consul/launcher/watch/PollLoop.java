@@ -1,5 +1,8 @@
 package consul.launcher.watch;
 
+import java.time.Instant;
+import java.util.Optional;
+import consul.launcher.dispatch.DeferredBootstrap;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
@@ -42,6 +45,7 @@ final class PollLoop {
     private final SnapshotService snapshotService;
     private final TokenPoll tokens;
     private final HealthTracker tracker;
+    private final DeferredBootstrap bootstrap;
 
     private volatile boolean stopped;
 
@@ -61,6 +65,7 @@ final class PollLoop {
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new HealthTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
+        this.bootstrap = new DeferredBootstrap(agent.defersBootstrap(), agents, agent.pause(), agent.files(), log);
     }
 
     /// Polls until [#stop] is called.
@@ -95,7 +100,9 @@ final class PollLoop {
         if (agent.features().contains(Feature.SNAPSHOTS)) {
             attempt(() -> showStateOfSnapshots(health.leader()));
         }
-        dispatch(health.withTokenMissingSince(tokens.poll(health, tracker.isLogBehind())));
+        boolean defersBootstrap = bootstrap.poll(health);
+        Optional<Instant> tokenMissingSince = tokens.poll(health, tracker.faultOfLog().isPresent());
+        dispatch(health.withDeferredBootstrap(defersBootstrap).withTokenMissingSince(tokenMissingSince));
     }
 
     private void showStateOfSnapshots(Timed<Health.Leader> leader) {
@@ -132,7 +139,7 @@ final class PollLoop {
         }
         AgentStatus status = readiness.isReady() ? probe.statusOfReadyAgent() : probe.statusOfUnreadyAgent();
         track(status);
-        readiness.poll(status, tracker.isLogBehind());
+        readiness.poll(status, tracker.faultOfLog());
     }
 
     private void track(AgentStatus status) {

@@ -22,7 +22,6 @@ final class ReadinessPoll {
 
     private final WatchedAgent agent;
     private final ReadyFile file;
-    private final FoundingWait founding;
     private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
@@ -38,16 +37,15 @@ final class ReadinessPoll {
     ReadinessPoll(WatchedAgent agent, ReadyFile file, Log log) {
         this.agent = agent;
         this.file = file;
-        this.founding = new FoundingWait(agent, log);
         NewServerMark mark = new NewServerMark(agent.files().data());
         this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }
 
-    /// @param isLogBehind whether this server's raft log is far behind the leader's
-    void poll(AgentStatus status, boolean isLogBehind) {
-        obstacle = status.hasLeader() ? findObstacle(isLogBehind) : Optional.empty();
+    /// @param faultOfLog why this server's raft log is unfit to answer from
+    void poll(AgentStatus status, Optional<AgentCondition> faultOfLog) {
+        obstacle = status.hasLeader() ? faultOfLog : Optional.empty();
         String leader = status.knownLeader().orElse("");
         if (ready || !leader.equals(lastLeader)) {
             backoff.reset();
@@ -88,14 +86,6 @@ final class ReadinessPoll {
     synchronized void stop() {
         stopped = true;
         writeFile();
-    }
-
-    private Optional<AgentCondition> findObstacle(boolean isLogBehind) {
-        founding.poll();
-        if (isLogBehind) {
-            return Optional.of(AgentCondition.LOG_BEHIND);
-        }
-        return founding.isOver() ? Optional.empty() : Optional.of(AgentCondition.FOUNDING);
     }
 
     private boolean check(AgentStatus status) {

@@ -18,6 +18,7 @@ import java.util.Set;
 /// @param healthFile empty for an agent that health checks don't ask about
 /// @param notices empty where this isn't an EC2 instance
 /// @param statusLine empty where none is wanted
+/// @param defersBootstrap whether the server was started so that it only joins
 /// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
 public record WatchedAgent(
         AgentProfile profile,
@@ -27,6 +28,7 @@ public record WatchedAgent(
         Optional<HealthFile> healthFile,
         Optional<TerminationNotices> notices,
         Optional<StatusLine> statusLine,
+        boolean defersBootstrap,
         boolean awaitsRestore,
         ConsulPause pause,
         Operators operators,

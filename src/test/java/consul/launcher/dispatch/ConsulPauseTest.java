@@ -1,5 +1,6 @@
 package consul.launcher.dispatch;
 
+import java.time.InstantSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,7 +23,7 @@ final class ConsulPauseTest {
     @BeforeEach
     void stopAndWriteAPlan(@TempDir Path data) throws IOException {
         consul = new RecordedConsul(data);
-        pause = new ConsulPause(consul, consul.files, new RecordedLog().log());
+        pause = new ConsulPause(consul, consul.files, InstantSource.system(), new RecordedLog().log());
         pause.stop();
         consul.files.writePlan("abc", "[]");
     }

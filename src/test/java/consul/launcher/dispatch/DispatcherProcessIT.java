@@ -1,5 +1,6 @@
 package consul.launcher.dispatch;
 
+import java.time.InstantSource;
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -209,7 +210,7 @@ final class DispatcherProcessIT {
     }
 
     private Dispatcher dispatcher(List<String> words, OperatorLimits limits) {
-        ConsulPause pause = new ConsulPause(consul, consul.files, log.log());
+        ConsulPause pause = new ConsulPause(consul, consul.files, InstantSource.system(), log.log());
         return new Dispatcher(command(words), limits, pause, () -> now, log.log());
     }
 

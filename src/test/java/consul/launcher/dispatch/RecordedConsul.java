@@ -32,4 +32,9 @@ final class RecordedConsul implements AgentControl {
     public void resume() {
         events.add(hasPlan() ? "start with plan" : "start");
     }
+
+    @Override
+    public void resumeWithout(String word) {
+        events.add("start without " + word);
+    }
 }

@@ -77,15 +77,6 @@ final class StartGateTest {
         assertFalse(refusesBeside(server("b", "Leader", 130, "a", "b", "x")));
     }
 
-    @Test
-    void forgetsTheOtherClusterWhenTheDataIsGivenUp() throws IOException {
-        assertTrue(refusesBeside(server("x", "Leader", 10, "x", "y", "z")));
-
-        gate.admitBlank();
-        recordCommitted();
-
-        assertFalse(refusesBeside(server("x", "Leader", 120, "x", "y", "z")));
-    }
 
     @Test
     void refusesAlsoIfItCannotRecordThat() throws IOException {

@@ -139,7 +139,8 @@ final class WakeRuleTest {
                 new Timed<>(instance, START),
                 logCompleteAt,
                 hasReport,
-                Optional.empty());
+                Optional.empty(),
+                /* defersBootstrap= */ false);
         return new WakeRule(profile, health).needs().get(duty);
     }
 

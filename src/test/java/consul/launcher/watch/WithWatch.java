@@ -124,6 +124,11 @@ abstract class WithWatch {
             public void resume() {
                 throw new AssertionError("nobody starts it");
             }
+
+            @Override
+            public void resumeWithout(String word) {
+                resume();
+            }
         };
         watch.started(
                 () -> {
@@ -147,8 +152,9 @@ abstract class WithWatch {
                 Optional.empty(),
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                 Optional.empty(),
+                /* defersBootstrap= */ false,
                 awaitsRestore,
-                new ConsulPause(control, files, log.log()),
+                new ConsulPause(control, files, () -> now, log.log()),
                 operators,
                 () -> now);
     }

@@ -1,5 +1,6 @@
 package consul.launcher.cli.doctor;
 
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.consul.ApiAnswer;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
-public record AgentExam(Settings settings, AgentRole role, DoctorReport report) {
+///
+/// @param tagged EC2's list of the instances with the servers' tag
+public record AgentExam(Settings settings, AgentRole role, DescribeInstancesResult tagged, DoctorReport report) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -79,7 +82,7 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
         }
         report.ok("leader", leader);
         servers.checkCount();
-        new ClusterExam(agent, report).run(role, settings);
+        new ClusterExam(agent, tagged, report).run(role, settings);
         if (agents.size() == 1) {
             checkServices(agent, agents.getFirst());
         }

@@ -1,5 +1,6 @@
 package consul.launcher.cli.doctor;
 
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AclClient;
 import consul.launcher.consul.AclRule;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Checks what needs a leader: the members, the ACL token, and whether a lost quorum could be recovered.
-record ClusterExam(ConsulClient agent, DoctorReport report) {
+record ClusterExam(ConsulClient agent, DescribeInstancesResult tagged, DoctorReport report) {
 
     void run(AgentRole role, Settings settings) {
         if (role == AgentRole.SERVER) {
@@ -73,7 +74,7 @@ record ClusterExam(ConsulClient agent, DoctorReport report) {
     }
 
     private void checkRecovery() {
-        ApiAnswer<List<Problem>> answer = new CoverageExam(new ConsulAgents(agent, agent::at)).problems();
+        ApiAnswer<List<Problem>> answer = new CoverageExam(new ConsulAgents(agent, agent::at), () -> tagged).problems();
         if (answer instanceof ApiAnswer.Ok(List<Problem> problems)) {
             report.problemsOrOk("recovery", problems, "every server answers, and its EC2 instance is known");
         } else {

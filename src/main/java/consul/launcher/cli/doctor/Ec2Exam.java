@@ -7,7 +7,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.join.DiagnosedSearch;
-import consul.launcher.operator.recovery.StoppedInstances;
+import consul.launcher.operator.recovery.BlockingInstances;
 import consul.launcher.settings.AgentSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.variable.Part;
@@ -24,6 +24,7 @@ public final class Ec2Exam {
     private final Identity identity;
     private final DoctorReport report;
     private final Set<Problem> reported = new HashSet<>();
+    private DescribeInstancesResult tagged = AwsFailure.incomplete("EC2 wasn't asked");
 
     public Ec2Exam(Settings settings, Identity identity, DoctorReport report) {
         this.settings = settings;
@@ -53,6 +54,11 @@ public final class Ec2Exam {
         search(agent.tag().get());
     }
 
+    /// The instances with the tag, as [#run] has found them.
+    public DescribeInstancesResult tagged() {
+        return tagged;
+    }
+
     /// A client whose problems with its settings go into the report.
     public Ec2Client client() {
         return new Ec2Client(settings, () -> identity, this::reportOnce);
@@ -67,12 +73,13 @@ public final class Ec2Exam {
     private void search(AgentSettings.Tag tag) {
         Ec2Client ec2 = client();
         try {
-            switch (ec2.tagged(Ec2Client.TIMEOUT)) {
+            tagged = ec2.tagged(Ec2Client.TIMEOUT);
+            switch (tagged) {
                 case AwsFailure failure -> report.problem(TOPIC, failure.message());
                 case DescribeInstancesResult.Instances instances -> {
                     report.ok(TOPIC, "ec2:DescribeInstances is allowed at " + ec2.endpoint());
                     countRunning(tag.key() + "=" + tag.value(), instances);
-                    StoppedInstances.problem(instances).ifPresent(problem -> report.warning("tag", problem.line()));
+                    new BlockingInstances(instances).stopped().ifPresent(problem -> report.warning("tag", problem.line()));
                 }
             }
         } catch (IllegalArgumentException | AwsException e) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param at when the last answer of it was complete: what it calls terminated was dead by then
 /// @param byId the own instance, every server of every known raft configuration and in gossip by every instance it was
 ///     seen on, and every instance of `tagged`
-/// @param tagged every instance that carries the cluster's tag, in any state
+/// @param tagged every instance that carries the cluster's tag, in any state, unless gossip shows only a client on it
 public record Ec2Round(Instant at, DescribeInstancesResult byId, DescribeInstancesResult tagged) {
 
     /// The instances of an answer that shows the own instance running; any other may come from another account or

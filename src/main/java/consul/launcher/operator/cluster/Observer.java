@@ -51,7 +51,7 @@ public record Observer(String instanceId, Agents agents, Ec2InstanceLookup ec2, 
     /// The first half of [#look].
     public Ec2Round lookAtEc2(OwnAgent own, Set<String> knownInstances, Limits limits) {
         Instant end = clock.instant().plus(limits.ec2());
-        DescribeInstancesResult tagged = ec2.tagged(limits.ec2());
+        DescribeInstancesResult tagged = withoutClients(ec2.tagged(limits.ec2()), own, knownInstances);
 
         Set<String> ids = new TreeSet<>(knownInstances);
         ids.add(instanceId);
@@ -70,6 +70,24 @@ public record Observer(String instanceId, Agents agents, Ec2InstanceLookup ec2, 
             byId = AwsFailure.incomplete("EC2 took longer than " + limits.ec2().toSeconds() + " s to answer");
         }
         return new Ec2Round(clock.instant(), byId, tagged);
+    }
+
+    /// The tag may be on the clients' instances too. They hold no raft data, and their API may be closed to the
+    /// servers.
+    private DescribeInstancesResult withoutClients(DescribeInstancesResult tagged, OwnAgent own, Set<String> known) {
+        if (!(tagged instanceof Instances found)) {
+            return tagged;
+        }
+        var clients = MemberIndex.ofAlive(own.clients());
+        var servers = MemberIndex.of(own.servers());
+        List<Ec2Instance> kept = new ArrayList<>();
+        for (Ec2Instance instance : found.all()) {
+            boolean hasServer = instance.id().equals(instanceId) || known.contains(instance.id()) || servers.has(instance);
+            if (hasServer || !clients.has(instance)) {
+                kept.add(instance);
+            }
+        }
+        return new Instances(kept);
     }
 
     /// The second half of [#look].

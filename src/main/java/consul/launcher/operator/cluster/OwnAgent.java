@@ -17,6 +17,11 @@ public record OwnAgent(ApiAnswer<AgentReport> self, ApiAnswer<List<Member>> memb
         return all.stream().filter(Member::isServer).toList();
     }
 
+    List<Member> clients() {
+        List<Member> all = members.toOptional().orElse(List.of());
+        return all.stream().filter(member -> !member.isServer()).toList();
+    }
+
     public List<Refusal> refusals() {
         List<Refusal> refusals = new ArrayList<>();
         if (self instanceof ApiAnswer.Denied(String rule)) {

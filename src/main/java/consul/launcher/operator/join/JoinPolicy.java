@@ -1,5 +1,7 @@
 package consul.launcher.operator.join;
 
+import consul.launcher.operator.cluster.MemberIndex;
+import java.util.Optional;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -19,23 +21,14 @@ final class JoinPolicy {
 
     private JoinPolicy() {}
 
-    /// Picks running instances that gossip knows as alive neither by address nor by name. EC2 shows an instance's
-    /// first address, which may not be the one that its agent advertises.
+    /// Picks running instances that gossip knows as alive neither by address nor by name.
     ///
     /// @param round counts the attempts. Each begins with another instance, since one that hangs can use a round up
     static Decision<List<Ec2Instance>> decide(
             String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
-        Set<String> known = new HashSet<>();
-        known.add(instanceId);
-        known.add(Member.host(self.address()));
-        for (Member member : members) {
-            if (member.status() == Member.Status.ALIVE) {
-                known.add(member.name());
-                known.add(member.address());
-            }
-        }
+        MemberIndex known = MemberIndex.ofAlive(members);
         List<Ec2Instance> unknown = new ArrayList<>(tagged);
-        unknown.removeIf(instance -> !isWorthJoining(instance, known));
+        unknown.removeIf(instance -> !isReachable(instance) || isOwn(instance, instanceId, self) || known.has(instance));
         if (unknown.isEmpty()) {
             return new Decision.Nothing<>("gossip knows every running instance with the tag");
         }
@@ -44,12 +37,12 @@ final class JoinPolicy {
         return new Decision.Do<>(unknown.stream().limit(MAX_JOINS).toList());
     }
 
-    private static boolean isWorthJoining(Ec2Instance instance, Set<String> known) {
-        if (instance.state() != Ec2Instance.State.RUNNING || instance.address().isEmpty()) {
-            return false;
-        }
-        return !known.contains(instance.id())
-                && !known.contains(instance.address().get());
+    private static boolean isReachable(Ec2Instance instance) {
+        return instance.state() == Ec2Instance.State.RUNNING && instance.address().isPresent();
+    }
+
+    private static boolean isOwn(Ec2Instance instance, String instanceId, AgentReport self) {
+        return instance.id().equals(instanceId) || instance.address().equals(Optional.of(Member.host(self.address())));
     }
 
     /// Whether a server with raft state may join another one. The leader of another cluster would overwrite its log,

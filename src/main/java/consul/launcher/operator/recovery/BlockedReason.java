@@ -71,8 +71,8 @@ enum BlockedReason implements Obstacle {
             "terminate {}: their logs are behind the best one, so nothing is lost with them"),
     NO_SURVIVOR(
             "nobody holds raft state",
-            "a new cluster: wait for BOOTSTRAP_EXPECT servers. A lost one: restart Consul where consul members shows"
-                    + " dead servers, let it bootstrap, then consul snapshot restore FILE from your latest backup"),
+            "wait for BOOTSTRAP_EXPECT servers, which bootstrap a new cluster; if one was lost, then restore its latest"
+                    + " snapshot"),
     STOP_FAILED(
             "Consul was not stopped, nothing was changed",
             "mend the cause, or recover by hand (" + Docs.page("recovery.md") + "); it is tried again. {}"),

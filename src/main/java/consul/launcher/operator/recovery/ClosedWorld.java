@@ -61,7 +61,8 @@ final class ClosedWorld {
         return missing.isEmpty() ? silentMembers() : missing;
     }
 
-    private Set<String> silentInstances() {
+    /// Those that have given no report, the dead among them.
+    Set<String> silentInstances() {
         Set<String> instances = new TreeSet<>();
         raftIds.forEach(raftId -> instances.addAll(liveness.namesOf(raftId)));
         if (facts.ec2().tagged() instanceof Instances tagged) {

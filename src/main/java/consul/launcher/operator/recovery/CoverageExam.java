@@ -1,5 +1,8 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import java.util.function.Supplier;
+import java.util.ArrayList;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
@@ -7,8 +10,10 @@ import consul.launcher.consul.Member;
 import consul.launcher.variable.Problem;
 import java.util.List;
 
-/// The check of `doctor` whether a server of this cluster would block a quorum recovery.
-public record CoverageExam(Agents agents) {
+/// The check of `doctor` and `status` whether a server or an instance would block a quorum recovery.
+///
+/// @param tagged EC2's list of the instances with the servers' tag
+public record CoverageExam(Agents agents, Supplier<DescribeInstancesResult> tagged) {
 
     /// No value if the own agent can't be asked.
     public ApiAnswer<List<Problem>> problems() {
@@ -20,6 +25,8 @@ public record CoverageExam(Agents agents) {
         ServerSurvey survey = ServerSurvey.take(agents, self, servers);
         RecoveryLedger ledger = new ServerInstances()
                 .learn(RecoveryLedger.EMPTY, servers, survey.answers(), agents::registeredInstance);
-        return survey.gaps(ledger).problems();
+        List<Problem> problems = new ArrayList<>(survey.gaps(ledger).problems());
+        new BlockingInstances(tagged.get()).withoutAgent(all, survey.answers()).ifPresent(problems::add);
+        return problems;
     }
 }

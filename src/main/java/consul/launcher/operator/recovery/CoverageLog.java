@@ -22,31 +22,31 @@ final class CoverageLog {
 
     private final Set<String> loggedUnidentified = new HashSet<>();
     private final Set<String> loggedSilent = new HashSet<>();
-    private String loggedStopped = "";
+    private String loggedInstances = "";
 
     CoverageLog(Log log) {
         this.log = log;
     }
 
     /// What the next operator must know, so that it repeats no line.
-    record Memory(Map<String, Integer> silences, CoverageGaps logged, String stopped) {}
+    record Memory(Map<String, Integer> silences, CoverageGaps logged, String instances) {}
 
     Memory memory() {
-        return new Memory(Map.copyOf(silences), new CoverageGaps(loggedUnidentified, loggedSilent), loggedStopped);
+        return new Memory(Map.copyOf(silences), new CoverageGaps(loggedUnidentified, loggedSilent), loggedInstances);
     }
 
     void restore(Memory memory) {
         silences.putAll(memory.silences());
         loggedUnidentified.addAll(memory.logged().unidentified());
         loggedSilent.addAll(memory.logged().silent());
-        loggedStopped = memory.stopped();
+        loggedInstances = memory.instances();
     }
 
-    void updateStopped(DescribeInstancesResult tagged) {
-        Optional<String> line = StoppedInstances.problem(tagged).map(Problem::line);
-        if (line.isPresent() && !line.get().equals(loggedStopped)) {
-            loggedStopped = line.get();
-            log.warn(loggedStopped);
+    /// Logs what [BlockingInstances] has found, unless it was the last such line.
+    void warnOfInstances(Problem problem) {
+        if (!problem.line().equals(loggedInstances)) {
+            loggedInstances = problem.line();
+            log.warn(loggedInstances);
         }
     }
 

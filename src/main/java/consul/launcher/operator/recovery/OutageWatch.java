@@ -31,6 +31,7 @@ final class OutageWatch {
     private final Evidence evidence;
     private final RecoveryReporter reporter;
     private final RaftCheckpoint checkpoint;
+    private final NewerSnapshotSearch snapshots;
     private final PlanApplier applier;
     private final Need need;
     private final Instant confirmedAt;
@@ -47,6 +48,7 @@ final class OutageWatch {
         this.evidence = evidence;
         this.reporter = reporter;
         this.checkpoint = new RaftCheckpoint(context);
+        this.snapshots = new NewerSnapshotSearch(context);
         this.applier = new PlanApplier(context, evidence, reporter, verifier);
         this.need = need;
         this.confirmedAt =
@@ -79,7 +81,7 @@ final class OutageWatch {
             checkpoint.take();
         }
 
-        if (evidence.wasBlank() && !now.isBefore(nextGossipCheck)) {
+        if (mayBootstrapByItself() && !now.isBefore(nextGossipCheck)) {
             keepFromFoundingWithoutOthers();
         }
         Optional<Order> order = reporter.takeOrder();
@@ -91,6 +93,11 @@ final class OutageWatch {
         } else if (!now.isBefore(nextDecision)) {
             decide(Order.NONE);
         }
+    }
+
+    /// As a server without a tag does, whose bootstrap isn't deferred.
+    private boolean mayBootstrapByItself() {
+        return evidence.wasBlank() && need.cause() != Need.Cause.NO_RAFT_DATA;
     }
 
     /// A blank Consul counts every server that gossip remembers as a founder, and takes one that it can't reach for
@@ -136,7 +143,10 @@ final class OutageWatch {
             backOff();
             return;
         }
-        reporter.decision(decision, checkpoint.warning());
+        if (decision instanceof Decision.Do(RecoveryPlan plan)) {
+            decision = new Decision.Do<>(snapshots.check(plan));
+        }
+        reporter.decision(decision, checkpoint.warning() + snapshots.warning());
 
         switch (decision) {
             case Decision.Do(RecoveryPlan plan) -> onPlan(plan, ordered);
@@ -164,23 +174,14 @@ final class OutageWatch {
 
     private void onBlocked(Decision<RecoveryPlan> blocked, RecoveryFacts facts) {
         if (blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE)) {
-            decideAgainBy(nextProofAt(facts));
-        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && hasLost(facts.members())) {
+            decideAgainBy(facts.nextProofAt());
+        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && mayBootstrapByItself() && hasLost(facts.members())) {
             // It may have seen the peers of a server that is dead by now, and then founds no cluster.
             applier.restartToForgetLostServers();
             backOffAfterStop();
         } else {
             backOff();
         }
-    }
-
-    /// When EC2's second "terminated" can complete the next proof of death.
-    private static Instant nextProofAt(RecoveryFacts facts) {
-        return facts.ledger().seen().values().stream()
-                .map(first -> first.plus(DeathProof.SPACING))
-                .filter(due -> due.isAfter(facts.ec2().at()))
-                .min(Instant::compareTo)
-                .orElse(Instant.MAX);
     }
 
     /// Where only time is missing, the cluster is still looked at every 5 s.

@@ -56,7 +56,16 @@ record PlanText(RecoveryPlan plan) {
         RaftStats log = plan.voter().raft();
         long uncommitted = Math.max(0, log.lastIndex() - log.commitIndex());
         return "Loss: " + plan.loss().text() + "\nThe voter's whole log becomes valid, with " + uncommitted
-                + " entries at its end that are not known to have been acknowledged\n";
+                + " entries at its end that are not known to have been acknowledged\n" + newerSnapshot();
+    }
+
+    private String newerSnapshot() {
+        if (plan.newerSnapshot().isEmpty()) {
+            return "";
+        }
+        String name = plan.newerSnapshot().get();
+        return "The snapshot " + name + " has writes that the voter's log lacks. To keep them, apply the plan, and then"
+                + " run at once: consul-launcher snapshot restore " + name + "\n";
     }
 
     private String steps() {
@@ -86,6 +95,9 @@ record PlanText(RecoveryPlan plan) {
         if (!InstanceId.isOne(voter)) {
             return "no: " + voter + " has no launcher that knows its instance; run consul snapshot save"
                     + " -stale FILE there, then give it one or take these steps yourself";
+        }
+        if (plan.newerSnapshot().isPresent()) {
+            return "no: a snapshot is newer than the voter's log";
         }
         if (!plan.isVoterHere()) {
             return "in mode auto by that of " + voter + "; this server then follows it";

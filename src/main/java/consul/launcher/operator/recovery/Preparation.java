@@ -1,5 +1,9 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.protocol.Message.Call;
+import consul.launcher.variable.Problem;
+import java.util.Optional;
+import java.time.Instant;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
@@ -14,17 +18,7 @@ import java.util.List;
 
 /// Learns, while the cluster has a leader, what a recovery can't find out later: which instance each server runs on,
 /// and which instances were terminated, since EC2 forgets them after an hour.
-record Preparation(
-        RecoveryContext context,
-        Evidence evidence,
-        PlanVerifier verifier,
-        CoverageLog coverage,
-        FoundingSurvey founding) {
-
-    /// Short, since the server isn't ready meanwhile.
-    private static final Duration FIRST_FOUNDING_PAUSE = Duration.ofSeconds(1);
-
-    private static final Duration LONGEST_FOUNDING_PAUSE = Duration.ofSeconds(20);
+record Preparation(RecoveryContext context, Evidence evidence, PlanVerifier verifier, CoverageLog coverage) {
 
     private static final Duration FIRST_PROOF_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_PROOF_PAUSE = Duration.ofMinutes(1);
@@ -37,13 +31,16 @@ record Preparation(
     /// Short enough that the launcher keeps this process, which alone has an unsaved ledger.
     private static final Duration UNSAVED_PAUSE = Duration.ofSeconds(20);
 
-    /// @param earlierRuns since the servers last changed
-    Next run(int earlierRuns) throws IOException {
-        Next next = learn(earlierRuns);
+    /// The agents of new instances have started by then.
+    private static final Duration BOOT_TIME = Duration.ofMinutes(5);
+
+    /// @param call for the last change of the servers
+    Next run(Call call) throws IOException {
+        Next next = learn(call.earlierCalls(), call.need().since());
         return evidence.ledger.isSaved() ? next : new Next.After(UNSAVED_PAUSE);
     }
 
-    private Next learn(int earlierRuns) throws IOException {
+    private Next learn(int earlierRuns, Instant changedAt) throws IOException {
         adoptData();
         OwnAgent own = evidence.askOwnAgent();
         if (!(own.self() instanceof ApiAnswer.Ok(AgentReport self))) {
@@ -59,11 +56,8 @@ record Preparation(
         CoverageGaps gaps = hasTag ? survey.gaps(evidence.ledger.get()) : CoverageGaps.NONE;
         coverage.update(gaps);
 
-        if (!founding.settle(own, self)) {
-            return new Next.After(Durations.backoff(FIRST_FOUNDING_PAUSE, LONGEST_FOUNDING_PAUSE, earlierRuns));
-        }
         if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
-            coverage.updateStopped(evidence.gather().ec2().tagged());
+            new BlockingInstances(evidence.gather().ec2().tagged()).stopped().ifPresent(coverage::warnOfInstances);
             return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));
         }
 
@@ -72,10 +66,22 @@ record Preparation(
             return new Next.After(Durations.backoff(Duration.ofMillis(500), LONGEST_SURVEY_PAUSE, earlierRuns));
         }
         if (gaps.equals(CoverageGaps.NONE)) {
-            return new Next.Done();
+            return hasTag ? lookForInstancesWithoutAgent(own, survey, changedAt) : new Next.Done();
         }
         // Gossip may not show when a server is restarted with a launcher, or a firewall is opened.
         return new Next.After(Durations.backoff(FIRST_SURVEY_PAUSE, LONGEST_SURVEY_PAUSE, earlierRuns));
+    }
+
+    private Next lookForInstancesWithoutAgent(OwnAgent own, ServerSurvey survey, Instant changedAt) {
+        List<Member> members = own.members().toOptional().orElseThrow();
+        var instances = new BlockingInstances(context.observer().ec2().tagged(ServerSurvey.LIMIT));
+        Optional<Problem> problem = instances.withoutAgent(members, survey.answers());
+        Duration bootTimeLeft = Duration.between(context.now(), changedAt.plus(BOOT_TIME));
+        if (problem.isPresent() && bootTimeLeft.isPositive()) {
+            return new Next.After(bootTimeLeft);
+        }
+        problem.ifPresent(coverage::warnOfInstances);
+        return new Next.Done();
     }
 
     private void learnInstances(OwnAgent own, List<AgentReport> answers) {

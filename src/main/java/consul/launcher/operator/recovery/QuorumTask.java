@@ -8,13 +8,13 @@ import consul.launcher.operator.task.Task;
 import consul.launcher.protocol.ConsulControl;
 import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Next;
-import consul.launcher.settings.RecoverySettings;
+import consul.launcher.settings.Settings;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The operator's work on a server's quorum: with a leader it prepares for an outage, without one it recovers the
-/// quorum, and afterwards it verifies the result.
+/// The operator's work on a server's quorum: it bootstraps a new cluster. With a leader it prepares for an outage,
+/// without one it recovers the quorum, and afterwards it verifies the result.
 public final class QuorumTask implements Task {
 
     private static final String NOTE = "servers";
@@ -28,18 +28,23 @@ public final class QuorumTask implements Task {
     private final CoverageLog coverage;
     private final PlanVerifier verifier;
     private final Preparation preparation;
+    private final BootstrapWatch bootstrap;
 
     private boolean opened;
     private @Nullable OutageWatch outage;
 
     public QuorumTask(
-            RecoverySettings settings, Observer observer, RecoveryFiles files, ConsulControl consul, Log log) {
+            Settings settings, Observer observer, RecoveryFiles files, NewerSnapshotSearch.Store store, ConsulControl consul, Log log) {
         this(new RecoveryContext(
-                settings,
+                settings.recovery(),
+                new BootstrapPolicy.Goal(
+                        settings.agent().bootstrapExpect().orElse(0),
+                        settings.agent().retryJoin().isEmpty()),
                 observer,
                 QuorumPolicy::decide,
                 files,
                 new DiskRaftCopier(files.files()),
+                store,
                 consul,
                 Thread::startVirtualThread,
                 log));
@@ -51,7 +56,8 @@ public final class QuorumTask implements Task {
         this.reporter = new RecoveryReporter(context);
         this.coverage = new CoverageLog(context.log());
         this.verifier = new PlanVerifier(context, evidence, reporter);
-        this.preparation = new Preparation(context, evidence, verifier, coverage, new FoundingSurvey(context));
+        this.preparation = new Preparation(context, evidence, verifier, coverage);
+        this.bootstrap = new BootstrapWatch(context, evidence);
     }
 
     @Override
@@ -83,7 +89,10 @@ public final class QuorumTask implements Task {
         if (step.need().cause() == Need.Cause.SERVERS_CHANGED) {
             outage = null;
             reporter.endOutage();
-            return preparation.run(step.call().earlierCalls());
+            return preparation.run(step.call());
+        }
+        if (step.need().cause() == Need.Cause.NO_RAFT_DATA) {
+            bootstrap.poll(step);
         }
         if (outage == null || !outage.isAbout(step.need())) {
             outage = OutageWatch.begin(context, evidence, reporter, verifier, step.call());

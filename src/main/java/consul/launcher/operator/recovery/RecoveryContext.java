@@ -17,10 +17,12 @@ import java.util.function.Function;
 /// @param background for work during which the outage must go on being watched
 record RecoveryContext(
         RecoverySettings settings,
+        BootstrapPolicy.Goal goal,
         Observer observer,
         Function<RecoveryFacts, Decision<RecoveryPlan>> policy,
         RecoveryFiles files,
         RaftCopier copier,
+        NewerSnapshotSearch.Store store,
         ConsulControl consul,
         Executor background,
         Log log) {

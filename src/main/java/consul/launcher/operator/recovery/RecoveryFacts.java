@@ -54,6 +54,15 @@ record RecoveryFacts(
         return holders;
     }
 
+    /// When EC2's second "terminated" can complete the next proof of death.
+    Instant nextProofAt() {
+        return ledger.seen().values().stream()
+                .map(first -> first.plus(DeathProof.SPACING))
+                .filter(due -> due.isAfter(ec2.at()))
+                .min(Instant::compareTo)
+                .orElse(Instant.MAX);
+    }
+
     /// The own agent's among them.
     List<AgentReport> allAnswers() {
         return Stream.concat(answers.stream(), self.stream()).toList();

@@ -22,12 +22,14 @@ import okio.ByteString;
 /// @param holders the survivors, the best log first: it becomes the only voter
 /// @param dead by raft id
 /// @param byHand why only a person may apply it on this server; empty if mode `auto` may
+/// @param newerSnapshot the name of a stored snapshot that has writes which the voter's log lacks
 record RecoveryPlan(
         RecoveryFacts facts,
         List<AgentReport> holders,
         List<DeadServer> dead,
         DataLossEstimate loss,
-        Set<ByHand> byHand) {
+        Set<ByHand> byHand,
+        Optional<String> newerSnapshot) {
 
     enum ByHand {
         OWNER_UNKNOWN("the data directory does not say which instance wrote it"),
@@ -57,7 +59,11 @@ record RecoveryPlan(
                 dead.add(new DeadServer(server, liveness.proofs(server.id())));
             }
         }
-        return new RecoveryPlan(facts, holders, dead, DataLossEstimate.of(facts, holders), byHand);
+        return new RecoveryPlan(facts, holders, dead, DataLossEstimate.of(facts, holders), byHand, Optional.empty());
+    }
+
+    RecoveryPlan withNewerSnapshot(String name) {
+        return new RecoveryPlan(facts, holders, dead, loss, byHand, Optional.of(name));
     }
 
     /// Twelve hexadecimal digits, the same on every survivor for as long as the dead, the survivors and their logs
@@ -97,7 +103,7 @@ record RecoveryPlan(
     }
 
     boolean isAutomatic() {
-        return isVoterHere() && byHand.isEmpty();
+        return isVoterHere() && byHand.isEmpty() && newerSnapshot.isEmpty();
     }
 
     /// The possible loss as a value of `--accept-loss`, if it is above the limit.

@@ -17,7 +17,7 @@ import java.util.Set;
 record ServerSurvey(AgentReport self, List<Member> members, List<AgentReport> answers) {
 
     /// Short, since an outage isn't watched until this step has ended.
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    static final Duration LIMIT = Duration.ofSeconds(3);
 
     static ServerSurvey take(Agents agents, AgentReport self, List<Member> members) {
         List<String> addresses = members.stream()

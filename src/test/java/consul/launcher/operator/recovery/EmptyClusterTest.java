@@ -1,6 +1,8 @@
 package consul.launcher.operator.recovery;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.recovery.Oracle.Kind;
@@ -13,12 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Simulated histories in which two of three servers are lost, and blank ones come while the survivor is away. The
+/// Simulated histories in which two of three servers are lost, and replaced while the survivor is away. The
 /// tests whose names begin with `still` show the known [Gap]s: whoever closes one turns its test round.
 final class EmptyClusterTest {
 
-    /// Late enough for the survivor's log to be longer than what a new cluster writes in two minutes.
-    private static final int LOSS = 240;
+    private static final int LOSS = 60;
 
     /// @param script adds to the story what happens beside the loss
     private static Oracle play(Weakness weakness, Consumer<Cast> script) {
@@ -42,8 +43,8 @@ final class EmptyClusterTest {
             history.story.at(LOSS + second, () -> what.accept(history.story.faults));
         }
 
-        /// One blank server starts its Consul at each of these seconds.
-        void blanksBoot(int... seconds) {
+        /// One server without raft data starts its Consul at each of these seconds.
+        void replacementsBoot(int... seconds) {
             for (int second : seconds) {
                 at(0, _ -> history.launch(history.cloud.newDisk(), 0).boots = (long) LOSS + second);
             }
@@ -52,17 +53,12 @@ final class EmptyClusterTest {
         void survivorIsDown(int from, int until) {
             at(from, faults -> faults.kill(survivor(), until - from));
         }
-
-        /// Three blank servers found a cluster, and then the survivor starts.
-        void foundingWithoutSurvivor(int returns) {
-            survivorIsDown(0, returns);
-            blanksBoot(20, 30, 40);
-        }
     }
 
     private static void assertKeepsTheData(Oracle oracle) {
         assertEquals(Optional.empty(), oracle.violation());
         assertEquals(Set.of(), oracle.gaps);
+        assertEquals(0, oracle.countOf(Event.BOOTSTRAP));
         assertEquals(1, oracle.countOf(Event.RECOVERY));
     }
 
@@ -75,85 +71,94 @@ final class EmptyClusterTest {
         assertEquals(Set.of(gap), oracle.gaps);
     }
 
-    /// The first replacement has seen the survivor, and the second makes three servers in its gossip pool. Consul asks
-    /// a silent server for the last time after 31 s, so one restart by ECS is long enough.
+    /// Consul alone takes a server that it can't reach for 63 s for one without raft data.
     @ParameterizedTest
-    @CsvSource({"50", "120"})
-    void keepsTwoBlankServersFromFoundingAClusterWithTheAbsentSurvivor(int absence) {
+    @EnumSource
+    void bootstrapsNothingWhileTheSurvivorIsCutOff(SimulatedNetwork.Cut cut) {
         Consumer<Cast> script = cast -> {
-            cast.blanksBoot(20, 50);
-            cast.survivorIsDown(40, 40 + absence);
+            cast.at(0, faults -> faults.changeCut(cut));
+            cast.at(0, faults -> faults.cutOff(cast.survivor()));
+            cast.replacementsBoot(20, 30, 40);
+            cast.at(200, Faults::join);
         };
 
         assertKeepsTheData(play(Weakness.NONE, script));
-        assertViolates(Kind.DATA_REPLACED, play(Weakness.EMPTY_CLUSTER_UNHINDERED, script));
+        assertViolates(Kind.EMPTY_CLUSTER, play(Weakness.BOOTSTRAPS_AT_ONCE, script));
     }
 
-    /// The recovery stops the survivor's Consul for long enough that gossip calls it failed.
+    @ParameterizedTest
+    @CsvSource({"0, 90", "0, 320", "35, 160"})
+    void bootstrapsNothingWhileTheSurvivorIsDown(int from, int until) {
+        assertKeepsTheData(play(Weakness.NONE, cast -> {
+            cast.survivorIsDown(from, until);
+            cast.replacementsBoot(20, 30, 40);
+        }));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DENIED", "THROTTLED", "FOREIGN"})
+    void bootstrapsNothingWhileEc2FailsForMinutes(Trouble trouble) {
+        assertKeepsTheData(play(Weakness.NONE, cast -> {
+            cast.history().cloud.troubles.add(new Troubled(trouble, LOSS, LOSS + 200, ""));
+            cast.survivorIsDown(0, 220);
+            cast.replacementsBoot(20, 30, 40);
+        }));
+    }
+
     @Test
-    void foundsNothingWhileTheSurvivorRestartsBesideThreeBlankServersThatHaveSeenIt() {
+    void bootstrapsANewClusterWithoutAPersonOnceTheSurvivorIsTerminatedToo() {
         Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.blanksBoot(20, 22, 24);
-            cast.survivorIsDown(28, 88);
+            cast.survivorIsDown(0, 1000);
+            cast.replacementsBoot(20, 30, 40);
+            cast.at(120, faults -> faults.terminate(cast.survivor()));
         });
 
-        assertKeepsTheData(oracle);
-        assertEquals(0, oracle.countOf(Event.FOUNDING));
-    }
-
-    /// The survivor tries again for minutes, until a person ends the empty cluster.
-    @Test
-    void keepsTheDataBesideAnEmptyClusterThatOutgrowsItAfterTheFirstRefusal() {
-        Consumer<Cast> script = cast -> cast.foundingWithoutSurvivor(90);
-
-        assertKeepsTheData(play(Weakness.NONE, script));
-        assertViolates(Kind.DATA_REPLACED, play(Weakness.STARTS_BESIDE_ANYBODY, script));
-        assertViolates(Kind.EMPTY_CLUSTER_READY, play(Weakness.READY_AT_ONCE, script));
+        assertEquals(Optional.empty(), oracle.violation());
+        assertNotEquals(0, oracle.countOf(Event.BOOTSTRAP));
+        assertEquals(0, oracle.countOf(Event.STEP_OF_PERSON));
     }
 
     @Test
-    void stillLosesTheDataOfASurvivorThatRunsCutOffWhileAClusterIsFounded() {
+    void stillBootstrapsOnAServerWithoutALauncher() {
         Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.at(0, faults -> faults.cutOff(cast.survivor()));
-            cast.blanksBoot(20, 30, 40);
-            cast.at(90, Faults::join);
-        });
-
-        assertHasOnly(Gap.SURVIVOR_RUNS, oracle);
-    }
-
-    @Test
-    void stillLosesTheDataOfASurvivorThatFirstStartsWhenTheEmptyClustersLogIsLonger() {
-        assertHasOnly(Gap.OUTGROWN, play(Weakness.NONE, cast -> cast.foundingWithoutSurvivor(320)));
-    }
-
-    @Test
-    void stillLosesTheDataOfASurvivorThatStartsWhileEc2DoesNotAnswer() {
-        Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.foundingWithoutSurvivor(90);
-            cast.history().cloud.troubles.add(new Troubled(Trouble.THROTTLED, LOSS + 88, LOSS + 92, ""));
-        });
-
-        assertHasOnly(Gap.UNANSWERED, oracle);
-    }
-
-    @Test
-    void stillLosesTheDataOfASurvivorWithoutALauncher() {
-        Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.survivor().hasMetadata = false;
-            cast.foundingWithoutSurvivor(90);
+            cast.survivorIsDown(0, 200);
+            cast.replacementsBoot(20, 30, 40);
+            cast.at(0, _ -> cast.history().cloud.servers.getLast().hasMetadata = false);
         });
 
         assertHasOnly(Gap.NO_LAUNCHER, oracle);
     }
 
     @Test
-    void stillReportsAServerReadyThatJoinsTheEmptyClusterAfterItsFounding() {
+    void stillBootstrapsBesideASurvivorWithoutTheTag() {
         Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.foundingWithoutSurvivor(90);
-            cast.blanksBoot(70);
+            cast.survivor().tagged = false;
+            cast.survivorIsDown(0, 200);
+            cast.replacementsBoot(20, 30, 40);
         });
 
-        assertHasOnly(Gap.JOINER_READY, oracle);
+        assertHasOnly(Gap.NO_TAG, oracle);
+    }
+
+    @Test
+    void stillBootstrapsIfEc2NeverAnswers() {
+        Oracle oracle = play(Weakness.NONE, cast -> {
+            cast.history().cloud.troubles.add(new Troubled(Trouble.UNREACHABLE, LOSS, LOSS + 1000, ""));
+            cast.survivorIsDown(0, 400);
+            cast.replacementsBoot(20, 30, 40);
+        });
+
+        assertHasOnly(Gap.NO_EC2, oracle);
+    }
+
+    @Test
+    void stillReplacesTheDataOfADiskThatComesAfterTheBootstrap() {
+        Oracle oracle = play(Weakness.NONE, cast -> {
+            cast.at(0, faults -> faults.terminate(cast.survivor()));
+            cast.replacementsBoot(20, 30, 40);
+            cast.at(200, _ -> cast.history().launch(cast.survivor().disk, 0));
+        });
+
+        assertHasOnly(Gap.OLD_DISK, oracle);
     }
 }

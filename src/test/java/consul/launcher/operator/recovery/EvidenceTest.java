@@ -29,11 +29,13 @@ final class EvidenceTest {
     private final Outage it = new Outage();
     private final Evidence evidence = new Evidence(new RecoveryContext(
             it.settings(),
+            it.goal(),
             new Observer(instance("a"), it, it, it),
             QuorumPolicy::decide,
             it.files,
             it.disk,
-            new ConsulPause(it, it.files, it.log),
+            it,
+            new ConsulPause(it, it.files, it, it.log),
             Runnable::run,
             it.log));
 

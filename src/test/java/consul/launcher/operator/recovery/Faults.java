@@ -155,6 +155,12 @@ final class Faults {
         }
     }
 
+    /// For the partitions that come, and one that lasts.
+    void changeCut(SimulatedNetwork.Cut cut) {
+        cloud.network.cut = cut;
+        history.changed = true;
+    }
+
     void join() {
         cloud.servers.forEach(server -> server.group = 0);
         history.changed = true;

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.dispatch.DeferredBootstrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
@@ -40,10 +41,15 @@ import org.slf4j.event.Level;
 final class InProcessLauncher {
 
     /// All that the two processes talk to, beside the agents.
-    interface World extends Ec2InstanceLookup, AgentControl, InstantSource {
+    interface World extends Ec2InstanceLookup, AgentControl, NewerSnapshotSearch.Store, InstantSource {
         MemoryFiles disk();
 
         void log(Level level, String line);
+
+        BootstrapPolicy.Goal goal();
+
+        /// Whether the launcher has started Consul so that it only joins.
+        boolean defersBootstrap();
 
         /// Where the instance is in its life, as the metadata service tells it.
         default Timed<Health.Instance> lifecycle() {
@@ -74,9 +80,13 @@ final class InProcessLauncher {
     private final Log log;
     private final HealthTracker tracker;
     private final ConsulPause pause;
+    private final DeferredBootstrap bootstrap;
     private final Agenda agenda = new Agenda();
     private @Nullable Operator operator;
     private boolean inStep;
+
+    /// Time passes while that poll restarts Consul, and the launcher has only one thread for its polls.
+    private boolean inBootstrapPoll;
 
     InProcessLauncher(RecoverySettings settings, String instanceId, World world, Agents agents) {
         this.world = world;
@@ -87,7 +97,8 @@ final class InProcessLauncher {
         this.log = process.log(world::log);
         RecoveryFiles files = process.files(world.disk());
         this.tracker = new HealthTracker(profile, process.connect(Agents.class, agents), files, world, log);
-        this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, log);
+        this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, world, log);
+        this.bootstrap = new DeferredBootstrap(world.defersBootstrap(), process.connect(Agents.class, agents), pause, files, log);
     }
 
     /// What a launcher does before it starts Consul.
@@ -103,12 +114,18 @@ final class InProcessLauncher {
     }
 
     void poll(AgentStatus status) {
+        if (inBootstrapPoll) {
+            return;
+        }
         try {
             pause.retryFailedStart();
             if (!pause.isPaused()) {
                 tracker.update(status);
             }
             Health health = tracker.health(world.lifecycle());
+            inBootstrapPoll = true;
+            health = health.withDeferredBootstrap(bootstrap.poll(health));
+            inBootstrapPoll = false;
             cleanUpAfterKilledOperator();
             agenda.takeDue(new WakeRule(profile, health).needs(), health).forEach(this::perform);
             cleanUpAfterKilledOperator();
@@ -174,10 +191,12 @@ final class InProcessLauncher {
                 new Observer(profile.instanceId(), asked, started.connect(Ec2InstanceLookup.class, world), world);
         RecoveryContext context = new RecoveryContext(
                 settings,
+                world.goal(),
                 observer,
                 world::decide,
                 started.files(world.disk()),
                 started.connect(RaftCopier.class, world.disk()),
+                world,
                 started.connect(ConsulControl.class, pause),
                 world.background(),
                 started.log(world::log));

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import java.time.Duration;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
@@ -215,7 +216,7 @@ final class NodeNamesTest {
 
     @Test
     void tellsDoctorWhichServersWouldBlockARecovery() {
-        CoverageExam check = new CoverageExam(it);
+        CoverageExam check = new CoverageExam(it, () -> it.tagged(Duration.ZERO));
         assertEquals(Optional.of(List.of()), check.problems().toOptional());
 
         official("b");

@@ -60,12 +60,6 @@ final class OnCall {
                 return new Advice(launcher.server.id + " refuses to start", () -> endOtherCluster(launcher.server));
             }
         }
-        for (SimulatedLauncher launcher : history.launchers) {
-            if (launcher.foundingWarning().isPresent()) {
-                String warning = launcher.foundingWarning().get();
-                return new Advice(warning, () -> bringBack(warning));
-            }
-        }
         if (!history.leaders().isEmpty()) {
             return waiting("there is a leader");
         }
@@ -190,12 +184,6 @@ final class OnCall {
         } else if (!history.leaders().isEmpty()) {
             hands.moveDataAway(refusing);
         }
-    }
-
-    private void bringBack(String warning) {
-        history.cloud.servers.stream()
-                .filter(server -> warning.contains(server.id))
-                .forEach(hands::start);
     }
 
     /// The servers with raft state: those of the oldest cluster first, and of them the best log.

@@ -45,8 +45,8 @@ final class Oracle {
         REPEATED_LOG,
         /// The leader of an empty cluster replaced the last copy of the data.
         DATA_REPLACED,
-        /// An empty cluster was ready while an instance with the tag held the data.
-        EMPTY_CLUSTER_READY,
+        /// An empty cluster was bootstrapped while an instance held the data of an earlier one.
+        EMPTY_CLUSTER,
         /// What a launcher gave as its reason for doing nothing wasn't so.
         FALSE_REASON,
         /// The faults had stopped, a person did all that the launchers advised, and the cluster didn't come back.
@@ -65,7 +65,7 @@ final class Oracle {
         RECOVERY_ABOVE_LIMIT,
         RECOVERY_WITHOUT_LAUNCHER,
         KILL_WITH_CONSUL_STOPPED,
-        FOUNDING,
+        BOOTSTRAP,
         REFUSED_START,
         DATA_REPLACED,
         STEP_OF_PERSON

@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.PeerProbe;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
@@ -97,6 +99,17 @@ class Outage implements InProcessLauncher.World, Agents {
     Collection<String> askedIds = List.of();
     Runnable onEc2 = () -> {};
 
+    /// The autoscaling group of the instances, by id.
+    final Map<String, String> groups = new HashMap<>();
+
+    /// What the agents that give no report show without a token, by letter.
+    final Map<String, PeerProbe> probes = new HashMap<>();
+
+    boolean defersBootstrap;
+    boolean joinsByTagOnly = true;
+
+    NewerSnapshotSearch.Store store = _ -> List.of();
+
     /// What was done to Consul.
     final List<String> did = new ArrayList<>();
 
@@ -184,6 +197,21 @@ class Outage implements InProcessLauncher.World, Agents {
                 Optional.of("Role=consul"));
     }
 
+    @Override
+    public BootstrapPolicy.Goal goal() {
+        return new BootstrapPolicy.Goal(3, joinsByTagOnly);
+    }
+
+    @Override
+    public boolean defersBootstrap() {
+        return defersBootstrap;
+    }
+
+    @Override
+    public List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) throws IOException {
+        return store.snapshotsOf(datacenter);
+    }
+
     /// A new launcher on the same disk.
     InProcessLauncher launcher() {
         latest = new InProcessLauncher(settings(), instance("a"), this, this);
@@ -257,6 +285,23 @@ class Outage implements InProcessLauncher.World, Agents {
     public ApiAnswer<String> leader() {
         onAskedForLeader.run();
         return answer("a").then(own -> new ApiAnswer.Ok<>(own.leader()));
+    }
+
+    @Override
+    public ApiAnswer<List<String>> peers() {
+        AgentReport own = reports.get("a");
+        if (own == null) {
+            return new ApiAnswer.Unreachable<>("down", false);
+        }
+        return new ApiAnswer.Ok<>(own.raft().configuration().stream().map(RaftServer::address).toList());
+    }
+
+    @Override
+    public Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within) {
+        Map<String, PeerProbe> found = new HashMap<>();
+        probes.forEach((letter, probe) -> found.put(Member.host(address(letter)), probe));
+        found.keySet().retainAll(addresses);
+        return found;
     }
 
     @Override
@@ -338,7 +383,8 @@ class Outage implements InProcessLauncher.World, Agents {
                         .map(it -> new Ec2Instance(
                                 it.getKey(),
                                 it.getValue(),
-                                Optional.of(Member.host(address(it.getKey().substring(9))))))
+                                Optional.of(Member.host(address(it.getKey().substring(9)))),
+ Optional.ofNullable(groups.get(it.getKey()))))
                         .toList());
     }
 
@@ -362,6 +408,12 @@ class Outage implements InProcessLauncher.World, Agents {
         runs = true;
         takesInAt = now.plus(starting);
         takeInIfDue();
+    }
+
+    @Override
+    public void resumeWithout(String word) {
+        did.add("start to bootstrap");
+        runs = true;
     }
 
     private void takeInIfDue() {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.health.AgentCondition;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -88,7 +89,7 @@ final class OwnLogTest {
         }
 
         assertEquals(before, complete());
-        assertTrue(tracker.isLogBehind());
+        assertEquals(Optional.of(AgentCondition.LOG_BEHIND), tracker.faultOfLog());
     }
 
     @Test

@@ -65,6 +65,9 @@ final class Plots {
                 }
             }
         }
+        if (random.nextInt(3) == 0) {
+            faults.changeCut(random.nextBoolean() ? SimulatedNetwork.Cut.TCP : SimulatedNetwork.Cut.GOSSIP);
+        }
         int noise = random.nextInt(8);
         for (int i = 0; i < noise; i++) {
             noise(10 + random.nextInt(430));

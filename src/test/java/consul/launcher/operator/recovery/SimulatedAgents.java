@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.RaftServer;
+import consul.launcher.consul.PeerProbe;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
@@ -33,6 +35,29 @@ final class SimulatedAgents implements Agents {
     }
 
     @Override
+    public ApiAnswer<List<String>> peers() {
+        List<String> peers = server.disk.config().slots().stream().map(RaftServer::address).toList();
+        return server.up ? new ApiAnswer.Ok<>(peers) : answer(server, peers);
+    }
+
+    @Override
+    public Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within) {
+        Map<String, PeerProbe> found = new HashMap<>();
+        for (SimulatedServer other : history.cloud.servers) {
+            String host = Member.host(other.address);
+            if (!addresses.contains(host)) {
+                continue;
+            }
+            if (server.canAsk(other) || other == server) {
+                found.put(host, other.disk.isBlank() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS);
+            } else if (history.weakness == Weakness.SILENT_HAS_NO_PEERS) {
+                found.putIfAbsent(host, PeerProbe.NO_PEERS);
+            }
+        }
+        return found;
+    }
+
+    @Override
     public ApiAnswer<List<Member>> members() {
         List<Member> members = new ArrayList<>();
         members.add(member(server.name, server.disk.raftId, server.address, Member.Status.ALIVE));
@@ -40,7 +65,7 @@ final class SimulatedAgents implements Agents {
             Member.Status status = known.seemsAlive(history.now) ? Member.Status.ALIVE : Member.Status.FAILED;
             members.add(member(known.name(), known.raftId(), known.address(), status));
         }
-        return answer(server, history.weakness.members(members, server));
+        return answer(server, members);
     }
 
     private Member member(String name, String raftId, String address, Member.Status status) {

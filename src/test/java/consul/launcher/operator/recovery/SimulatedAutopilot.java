@@ -8,7 +8,9 @@ import java.util.SplittableRandom;
 
 /// A leader's care for the configuration, one change at a time: it adds whoever joins, promotes, and removes the dead
 /// and those that leave.
-record SimulatedAutopilot(SplittableRandom random) {
+///
+/// @param minQuorum the launcher sets it to the cluster's size
+record SimulatedAutopilot(SplittableRandom random, int minQuorum) {
 
     /// Autopilot's `ServerStabilizationTime`: for so long a new leader promotes nobody.
     private static final int STABLE = 10;
@@ -23,9 +25,10 @@ record SimulatedAutopilot(SplittableRandom random) {
             return;
         }
         List<SimulatedServer> present =
-                ups.stream().filter(it -> it == leader || leader.reaches(it)).toList();
+                ups.stream().filter(it -> it == leader || leader.gossipsWith(it)).toList();
+        List<SimulatedServer> healthy = present.stream().filter(it -> it == leader || leader.reaches(it)).toList();
         withNewcomer(leader, present, now)
-                .or(() -> withoutLeaver(disk.config(), present, now))
+                .or(() -> withoutLeaver(disk.config(), healthy, now))
                 .or(() -> withoutDead(disk.config(), present))
                 .ifPresent(config -> disk.append(new Entry(disk.term, config)));
     }
@@ -70,14 +73,18 @@ record SimulatedAutopilot(SplittableRandom random) {
         return Optional.empty();
     }
 
-    /// Autopilot removes a minority only.
+    /// Autopilot removes a minority only, and leaves at least `min_quorum` voters.
     private Optional<SimulatedConfig> withoutDead(SimulatedConfig config, List<SimulatedServer> present) {
         List<RaftServer> gone = config.slots().stream()
                 .filter(slot -> present.stream().noneMatch(server -> server.disk.raftId.equals(slot.id())))
                 .toList();
-        if (!gone.isEmpty() && gone.size() * 2 < config.slots().size() && random.nextInt(4) == 0) {
-            return Optional.of(config.without(gone.getFirst().id()));
+        if (gone.size() * 2 >= config.slots().size() || random.nextInt(4) != 0) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        boolean hasSpareVoter = config.slots().stream().filter(RaftServer::voter).count() > minQuorum;
+        return gone.stream()
+                .filter(slot -> !slot.voter() || hasSpareVoter)
+                .findFirst()
+                .map(slot -> config.without(slot.id()));
     }
 }

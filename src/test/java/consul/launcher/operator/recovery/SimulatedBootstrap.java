@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// How one Consul process without raft state founds a cluster: `maybeBootstrap` in Consul's `server_serf.go`.
+/// How one Consul process without raft state bootstraps a cluster: `maybeBootstrap` in Consul's `server_serf.go`.
 ///
 /// When a server joins, it counts the servers in gossip, whatever their state. If they are enough it asks one after the
 /// other for its raft peers. One that has any ends the attempt for the life of the process.

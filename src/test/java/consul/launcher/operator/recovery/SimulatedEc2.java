@@ -22,6 +22,8 @@ final class SimulatedEc2 {
 
     static final int BOOT = 20;
 
+    private static final Optional<String> GROUP = Optional.of("servers");
+
     /// What is wrong with the API for a while: a failure by the name of its kind, or wrong answers.
     enum Trouble {
         DENIED,
@@ -40,6 +42,7 @@ final class SimulatedEc2 {
     record Troubled(Trouble trouble, long from, long to, String victim) {}
 
     final List<SimulatedServer> servers = new ArrayList<>();
+    final SimulatedNetwork network = new SimulatedNetwork();
     final List<Troubled> troubles = new ArrayList<>();
     private final List<String> freeAddresses = new ArrayList<>();
     private final SplittableRandom random;
@@ -57,7 +60,7 @@ final class SimulatedEc2 {
 
     /// A new instance with a new disk, or with one that belonged to another.
     SimulatedServer launch(SimulatedDisk disk, long now, int group) {
-        SimulatedServer server = new SimulatedServer("i-" + (10_000_000 + next), address(), disk, now);
+        SimulatedServer server = new SimulatedServer("i-" + (10_000_000 + next), address(), disk, network, now);
         next++;
         server.group = group;
         server.boots = now + BOOT + random.nextInt(40);
@@ -141,7 +144,7 @@ final class SimulatedEc2 {
             boolean wrong = foreign || server.id.equals(victim) || (victim.equals("*") && server != asker);
             Optional<String> address =
                     seen == State.TERMINATED ? Optional.empty() : Optional.of(Member.host(server.address));
-            Ec2Instance instance = new Ec2Instance(server.id, wrong ? State.TERMINATED : seen, address);
+            Ec2Instance instance = new Ec2Instance(server.id, wrong ? State.TERMINATED : seen, address, GROUP);
             all.add(instance);
             if (server.tagged) {
                 tagged.add(instance);

@@ -28,11 +28,11 @@ final class SimulatedGossip {
     /// Everybody who can be reached is joined at once, as by the tag or through a client.
     static void spread(List<SimulatedServer> ups, long now) {
         for (SimulatedServer server : ups) {
-            server.gossip.byName.replaceAll((_, known) -> server.reaches(known.server()) ? known : known.lost(now));
+            server.gossip.byName.replaceAll((_, known) -> server.gossipsWith(known.server()) ? known : known.lost(now));
         }
         for (SimulatedServer server : ups) {
             for (SimulatedServer other : ups) {
-                if (server.reaches(other)) {
+                if (server.gossipsWith(other)) {
                     server.gossip.join(other, server.name, now);
                 }
             }

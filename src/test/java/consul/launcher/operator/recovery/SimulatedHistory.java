@@ -153,16 +153,14 @@ final class SimulatedHistory {
         return true;
     }
 
-    /// One steady leader that is ready, no other cluster, and no server that waits to start or to leave.
+    /// One steady leader, no other cluster, and no server that waits to start or to leave.
     private boolean isWell() {
         List<SimulatedServer> leaders = leaders();
         if (leaders.size() != 1 || group.holdsAny()) {
             return false;
         }
         SimulatedServer leader = leaders.getFirst();
-        if (now - leader.electedAt < STEADY
-                || leader.isEnding()
-                || launcherOf(leader).isFounding()) {
+        if (now - leader.electedAt < STEADY || leader.isEnding()) {
             return false;
         }
         return cloud.servers.stream()

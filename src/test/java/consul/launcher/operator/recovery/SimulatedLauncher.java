@@ -85,7 +85,7 @@ final class SimulatedLauncher {
         }
         run = Optional.of(started);
         started.launcher.beforeOperation = _ -> killOperatorByChance(started.launcher);
-        startConsul();
+        startConsul(!started.defersBootstrap());
     }
 
     /// The seconds between two tasks of ECS on one instance.
@@ -120,7 +120,8 @@ final class SimulatedLauncher {
         }
     }
 
-    private void startConsul() {
+    private void startConsul(boolean mayBootstrap) {
+        server.mayBootstrap = mayBootstrap;
         SimulatedDisk disk = server.disk;
         String peers = disk.files.getOrDefault(PEERS, STRAY);
         if (!peers.equals(STRAY)) {
@@ -174,18 +175,6 @@ final class SimulatedLauncher {
         return hasRefusedToStart;
     }
 
-    /// Whether it runs, and waits because its cluster is new.
-    boolean isFounding() {
-        return run.isPresent() && run.get().gate.isWaiting();
-    }
-
-    /// The line of the log that says why it waits.
-    Optional<String> foundingWarning() {
-        return isFounding() && server.knowsLeader(history.now)
-                ? run.flatMap(it -> it.foundingWarning)
-                : Optional.empty();
-    }
-
     /// What `recovery status` shows.
     Optional<Decision<RecoveryPlan>> reportedDecision() {
         boolean hasDecided = report().filter(report -> !report.text().isEmpty()).isPresent();
@@ -218,11 +207,12 @@ final class SimulatedLauncher {
     /// What one launcher process works with.
     private final class Run implements InProcessLauncher.World {
         private final MemoryFiles disk = new SimulatedFiles();
+        private final boolean defersBootstrap =
+                server.hasMetadata && server.disk.isBlank() && weakness != Weakness.BOOTSTRAPS_AT_ONCE;
         private final SimulatedAgents agents = new SimulatedAgents(server, history);
         private final SimulatedGate gate = new SimulatedGate(server, history, new RecoveryFiles(disk), agents);
         private final InProcessLauncher launcher = new InProcessLauncher(history.settings, server.id, this, agents);
         private final RepeatedLines lines = new RepeatedLines();
-        private Optional<String> foundingWarning = Optional.empty();
         private Optional<Decision<RecoveryPlan>> decision = Optional.empty();
         private Ec2Round round = new Ec2Round(clock.instant(), Scene.instances(Map.of()), Scene.instances(Map.of()));
 
@@ -230,12 +220,26 @@ final class SimulatedLauncher {
             var status = new AgentStatus(agents.leader());
             lines.beginPoll(List.of(status.knownLeader(), server.gossip.alive(history.now), server.deniesAcl));
             launcher.poll(status);
-            gate.poll();
         }
 
         @Override
         public MemoryFiles disk() {
             return disk;
+        }
+
+        @Override
+        public BootstrapPolicy.Goal goal() {
+            return new BootstrapPolicy.Goal(history.size, /* joinsByTagOnly= */ true);
+        }
+
+        @Override
+        public boolean defersBootstrap() {
+            return defersBootstrap;
+        }
+
+        @Override
+        public List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) {
+            return List.of();
         }
 
         @Override
@@ -253,9 +257,8 @@ final class SimulatedLauncher {
         @Override
         public void log(Level level, String line) {
             lines.add(line);
-            if (line.contains("may hold the data")) {
-                foundingWarning = Optional.of(line);
-                history.clusters.callsItsClusterNew(server);
+            if (line.contains("no answer from EC2")) {
+                history.clusters.givesUpOnEc2(server);
             }
         }
 
@@ -296,7 +299,12 @@ final class SimulatedLauncher {
 
         @Override
         public void resume() {
-            startConsul();
+            startConsul(!defersBootstrap);
+        }
+
+        @Override
+        public void resumeWithout(String word) {
+            startConsul(/* mayBootstrap= */ true);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /// Raft as Consul runs it, in steps of [SimulatedHistory#STEP] seconds: elections, replication with lag,
-/// commits, and the founding of clusters. A leader replaces the log of every server in its configuration, also that of
+/// commits, and the bootstrap of clusters. A leader replaces the log of every server in its configuration, also that of
 /// another cluster.
 final class SimulatedRaft {
 
@@ -21,14 +21,14 @@ final class SimulatedRaft {
     private final EmptyClusterOracle clusters;
     private final SimulatedAutopilot autopilot;
     private final int expect;
-    /// The first entry of a cluster that several blank servers found at the same time.
-    private final Map<SimulatedConfig, Entry> founded = new HashMap<>();
+    /// The first entry of a cluster that several servers bootstrap at the same time.
+    private final Map<SimulatedConfig, Entry> bootstrapped = new HashMap<>();
 
     SimulatedRaft(SimulatedHistory history) {
         this.random = history.random;
         this.oracle = history.oracle;
         this.clusters = history.clusters;
-        this.autopilot = new SimulatedAutopilot(random);
+        this.autopilot = new SimulatedAutopilot(random, history.size);
         this.expect = history.size;
     }
 
@@ -43,7 +43,7 @@ final class SimulatedRaft {
                 continue;
             }
             if (server.disk.isBlank()) {
-                found(server, ups, now);
+                bootstrap(server, ups, now);
             } else if (!server.leader && now - Math.max(server.heard, server.electedAt) >= server.patience) {
                 stand(server, ups, now);
             }
@@ -111,6 +111,7 @@ final class SimulatedRaft {
             // Whoever isn't in lag has the whole log, so everything is committed at once.
             disk.commit = disk.log.size();
             oracle.committed(server, now);
+            clusters.commits(server);
         }
         oracle.led(server, now);
     }
@@ -159,12 +160,15 @@ final class SimulatedRaft {
         }
     }
 
-    private void found(SimulatedServer server, List<SimulatedServer> ups, long now) {
+    private void bootstrap(SimulatedServer server, List<SimulatedServer> ups, long now) {
+        if (!server.mayBootstrap) {
+            return;
+        }
         Optional<SimulatedConfig> first = server.bootstrap.tick(server, expect, ups, now);
         if (first.isPresent()) {
             server.disk.term = Math.max(1, server.disk.term);
-            server.disk.append(founded.computeIfAbsent(first.get(), config -> new Entry(1, config)));
-            clusters.founds(server);
+            server.disk.append(bootstrapped.computeIfAbsent(first.get(), config -> new Entry(1, config)));
+            clusters.bootstraps(server);
         }
     }
 }

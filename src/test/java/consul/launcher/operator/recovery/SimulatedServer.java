@@ -59,7 +59,13 @@ final class SimulatedServer {
 
     SimulatedBootstrap bootstrap = new SimulatedBootstrap();
 
-    SimulatedServer(String id, String address, SimulatedDisk disk, long now) {
+    /// Whether its Consul runs with its real `-bootstrap-expect`.
+    boolean mayBootstrap;
+
+    private final SimulatedNetwork network;
+
+    SimulatedServer(String id, String address, SimulatedDisk disk, SimulatedNetwork network, long now) {
+        this.network = network;
         this.id = id;
         this.address = address;
         this.disk = disk;
@@ -113,7 +119,11 @@ final class SimulatedServer {
 
     /// By HTTP, for which the own Consul needn't run.
     boolean canAsk(SimulatedServer other) {
-        return other != this && other.up && group == other.group;
+        return other != this && other.up && network.carriesTcp(group, other.group);
+    }
+
+    boolean gossipsWith(SimulatedServer other) {
+        return up && other != this && other.up && network.carriesGossip(group, other.group);
     }
 
     /// The process ends: by a stop, a kill, or with its machine.

@@ -31,16 +31,14 @@ class SimulatorTest {
             Event.RECOVERY_ABOVE_LIMIT, 30,
             Event.RECOVERY_WITHOUT_LAUNCHER, 30,
             Event.KILL_WITH_CONSUL_STOPPED, 40,
-            Event.FOUNDING, 90,
+            Event.BOOTSTRAP, 90,
             Event.REFUSED_START, 4);
 
     /// Of a thousand histories at most so many have the gap. That is about twice as many as do.
     private static final Map<Gap, Integer> MOST = Map.of(
-            Gap.SURVIVOR_RUNS, 35,
-            Gap.OUTGROWN, 35,
-            Gap.UNANSWERED, 20,
             Gap.NO_LAUNCHER, 15,
-            Gap.JOINER_READY, 10,
+ Gap.NO_TAG, 1,
+ Gap.OLD_DISK, 2,
             Gap.DEAD_TOO_EARLY, 2);
 
     @Test

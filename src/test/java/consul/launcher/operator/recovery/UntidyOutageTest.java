@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
-import consul.launcher.datadir.FounderMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.settings.RecoveryMode;
@@ -147,6 +146,19 @@ final class UntidyOutageTest {
         assertFalse(it.said.has("old state"), it.said::toString);
     }
 
+    @Test
+    void namesATaggedInstanceWithoutAnAgentOnceItHasHadTheTimeToBoot() {
+        Outage beside = new Outage();
+        beside.instances.put(Scene.instance("d"), Ec2Instance.State.RUNNING);
+        InProcessLauncher server = beside.launcher();
+        String warning = "would block a quorum recovery: " + Scene.instance("d");
+
+        beside.poll(server, 240);
+        assertFalse(beside.said.has(warning), beside.said::toString);
+
+        assertTrue(beside.pollUntil(server, () -> beside.said.has(warning)), beside.said::toString);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"ADVISE", "AUTO"})
     void restartsABlankConsulThatRemembersALostServerBeforeItFoundsACluster(RecoveryMode mode) {
@@ -183,17 +195,5 @@ final class UntidyOutageTest {
         blank.instances.put(Scene.instance("d"), Ec2Instance.State.TERMINATED);
         assertTrue(blank.pollUntil(replacement, () -> !blank.did.isEmpty()), blank.said::toString);
         assertEquals(List.of("stop", "start"), blank.did);
-    }
-
-    @Test
-    void doesNotCallAClusterNewWhoseDataAJoiningServerStillWaitsFor() throws IOException {
-        Outage joining = new Outage();
-        new FounderMark(joining.files).write();
-        joining.raft("a", AgentReport.BLANK);
-        joining.fail("c");
-
-        joining.calm(joining.launcher());
-
-        assertFalse(joining.said.has("new and empty"), joining.said::toString);
     }
 }

@@ -54,14 +54,10 @@ enum Weakness {
     ONE_LOOK(Kind.HOLDER_LEFT_OUT, 430),
     /// A follower that hears the leader's heartbeats takes its log for complete.
     HEARTBEAT_IS_COMPLETE(Kind.LOSS_UNDERSTATED, 249),
-    /// A blank server keeps the lost servers that its gossip remembers.
-    REMEMBERS_THE_LOST(Kind.DATA_REPLACED, 27),
-    /// The founders of a cluster are ready at once.
-    READY_AT_ONCE(Kind.EMPTY_CLUSTER_READY, 122),
-    /// A survivor starts beside any leader.
-    STARTS_BESIDE_ANYBODY(Kind.DATA_REPLACED, 122),
-    /// Nothing keeps an empty cluster from replacing the data: [#REMEMBERS_THE_LOST] and [#STARTS_BESIDE_ANYBODY].
-    EMPTY_CLUSTER_UNHINDERED(Kind.DATA_REPLACED, 25),
+    /// A server without raft data runs with its real `-bootstrap-expect`.
+    BOOTSTRAPS_AT_ONCE(Kind.EMPTY_CLUSTER, 0),
+    /// Before a bootstrap, whoever is silent counts as having no raft data.
+    SILENT_HAS_NO_PEERS(Kind.EMPTY_CLUSTER, 0),
     /// A server with a termination notice recovers nothing.
     IDLE_WITH_NOTICE(Kind.NO_PROGRESS, 33),
     /// No order accepts a loss above the limit.
@@ -81,19 +77,6 @@ enum Weakness {
     Weakness() {
         this.shownBy = null;
         this.seed = 0;
-    }
-
-    boolean includes(Weakness other) {
-        boolean isPart = other == REMEMBERS_THE_LOST || other == STARTS_BESIDE_ANYBODY;
-        return this == other || (this == EMPTY_CLUSTER_UNHINDERED && isPart);
-    }
-
-    /// What the own agent says of its gossip pool.
-    List<Member> members(List<Member> members, SimulatedServer server) {
-        if (includes(REMEMBERS_THE_LOST) && server.disk.isBlank()) {
-            return members.stream().filter(Member::isLiveServer).toList();
-        }
-        return members;
     }
 
     /// What another agent says of itself.
@@ -123,7 +106,7 @@ enum Weakness {
         return result instanceof Instances found
                 ? new Instances(found.all().stream()
                         .map(it ->
-                                isDead(it, server, now) ? new Ec2Instance(it.id(), State.TERMINATED, it.address()) : it)
+                                isDead(it, server, now) ? new Ec2Instance(it.id(), State.TERMINATED, it.address(), it.group()) : it)
                         .toList())
                 : result;
     }

@@ -1,5 +1,6 @@
 package consul.launcher.operator.snapshot;
 
+import consul.launcher.consul.PeerProbe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -146,6 +147,16 @@ final class LostClusterRestoreTest {
         public void unlock(String given) {
             step();
             lockedBy = lockedBy.filter(holder -> !holder.equals(launcher));
+        }
+
+        @Override
+        public ApiAnswer<List<String>> peers() {
+            throw new AssertionError("only a bootstrap asks that");
+        }
+
+        @Override
+        public Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within) {
+            throw new AssertionError("only a bootstrap asks that");
         }
 
         @Override

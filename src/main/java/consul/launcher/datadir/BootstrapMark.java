@@ -1,11 +1,10 @@
 package consul.launcher.datadir;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
-/// The file `launcher/founder`. It marks a server that began without raft state, until it is known that its cluster
-/// isn't an empty one in the place of one that has data.
-public record FounderMark(RecoveryFiles files) {
+/// The file `launcher/founder`. It marks a server that began without raft data, until it has a raft configuration.
+/// The directory `raft` can't tell that, since Consul fills it at its first start.
+public record BootstrapMark(RecoveryFiles files) {
 
     private static final String FILE = "launcher/founder";
 
@@ -16,10 +15,6 @@ public record FounderMark(RecoveryFiles files) {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    public Path path() {
-        return files.path(FILE);
     }
 
     public void write() throws IOException {

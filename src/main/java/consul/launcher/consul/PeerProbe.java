@@ -1,0 +1,11 @@
+package consul.launcher.consul;
+
+/// What can be found out without an ACL token about the raft data at an address.
+public enum PeerProbe {
+    /// `/v1/status/peers` is empty.
+    NO_PEERS,
+    HAS_PEERS,
+    /// The HTTP API doesn't answer, but the servers' RPC port takes a connection.
+    RPC_ONLY,
+    SILENT
+}

@@ -1,0 +1,30 @@
+package consul.launcher.operator.cluster;
+
+import consul.launcher.consul.Member;
+import consul.launcher.operator.aws.Ec2Instance;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Tells on which instances some members of the gossip pool run. A member is matched by its name too, since EC2 shows
+/// an instance's first address, which may not be the one that its agent advertises.
+public record MemberIndex(Set<String> namesAndAddresses) {
+
+    public static MemberIndex of(List<Member> members) {
+        Set<String> known = new HashSet<>();
+        for (Member member : members) {
+            known.add(member.name());
+            known.add(member.address());
+        }
+        return new MemberIndex(known);
+    }
+
+    public static MemberIndex ofAlive(List<Member> members) {
+        return of(members.stream().filter(member -> member.status() == Member.Status.ALIVE).toList());
+    }
+
+    public boolean has(Ec2Instance instance) {
+        return namesAndAddresses.contains(instance.id())
+                || instance.address().filter(namesAndAddresses::contains).isPresent();
+    }
+}

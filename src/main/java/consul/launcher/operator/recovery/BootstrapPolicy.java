@@ -1,0 +1,213 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
+import consul.launcher.log.Docs;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.cluster.Ec2Round;
+import consul.launcher.operator.cluster.MemberIndex;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Obstacle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Decides whether a server without raft data may bootstrap a cluster: only if no earlier one can exist. That is so if
+/// every instance that may be a server is proven dead, or says that it has no raft data. Pure.
+///
+/// @param probes by address, of the agents that gave no report
+/// @param since when this server began to wait
+record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal goal, Instant since) {
+
+    /// How long a silent instance is waited for that shows no sign of being a server.
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /// Servers that have found each other by their tag show that EC2 usually answers, so it is given more time.
+    private static final Duration PATIENCE_WITH_EC2 = Duration.ofMinutes(5);
+
+    /// The cluster to be bootstrapped.
+    ///
+    /// @param joinsByTagOnly whether Consul has no host name or address to join
+    record Goal(int servers, boolean joinsByTagOnly) {}
+
+    /// Consul may bootstrap.
+    ///
+    /// @param unknown the instances that were given up on, or `EC2`; empty if an earlier cluster is ruled out
+    record Permit(Set<String> unknown) {}
+
+    enum Reason implements Obstacle {
+        EC2("EC2 can't be asked which instances may hold the data of an earlier cluster", "once it answers, this goes on by itself"),
+        SILENT(
+                "{} may hold the data of an earlier cluster, and doesn't answer",
+                "start it, or let it be reached from here; if it has no data, terminate it or take the tag off it. See"
+                        + " \"An empty cluster\" in " + Docs.page("recovery.md"));
+
+        private final String what;
+        private final String nextStep;
+
+        Reason(String what, String nextStep) {
+            this.what = what;
+            this.nextStep = nextStep;
+        }
+
+        @Override
+        public String what() {
+            return what;
+        }
+
+        @Override
+        public String nextStep() {
+            return nextStep;
+        }
+    }
+
+    Decision<Permit> decide() {
+        Set<String> withData = serversWithData();
+        if (!withData.isEmpty()) {
+            return new Decision.Nothing<>("there is a cluster already", "raft data on " + String.join(", ", withData));
+        }
+        List<Member> alive = facts.members().stream().filter(Member::isLiveServer).toList();
+        if (seesGossip() && alive.size() < goal.servers()) {
+            return new Decision.Nothing<>("too few servers", alive.size() + " of " + goal.servers() + " have joined");
+        }
+
+        List<String> servers = silentMembers(alive);
+        Set<String> others = new TreeSet<>();
+        for (Ec2Instance instance : silentInstances(alive)) {
+            (isServer(instance) ? servers : others).add(instance.id());
+        }
+        if (!servers.isEmpty()) {
+            return waitFor(servers);
+        }
+        if (!others.isEmpty() && !hasWaited(PATIENCE)) {
+            return new Decision.Wait<>(
+                    since.plus(PATIENCE),
+                    "an instance with the servers' tag doesn't answer, and is waited for up to 2 minutes",
+                    String.join(", ", others));
+        }
+        return decideByEc2(others);
+    }
+
+    private Set<String> serversWithData() {
+        Set<String> names = new TreeSet<>();
+        facts.holders().forEach(holder -> names.add(holder.name()));
+        probes.forEach((address, probe) -> {
+            if (probe == PeerProbe.HAS_PEERS) {
+                names.add(address);
+            }
+        });
+        return names;
+    }
+
+    /// False where the launcher's token is of no use without a leader.
+    private boolean seesGossip() {
+        return facts.self().isPresent();
+    }
+
+    private List<String> silentMembers(List<Member> alive) {
+        List<String> names = new ArrayList<>();
+        for (Member member : alive) {
+            boolean hasReported = facts.allAnswers().stream().anyMatch(answer -> answer.isFrom(member));
+            if (!hasReported && !passesProbe(member.address(), true)) {
+                names.add(member.name());
+            }
+        }
+        return names;
+    }
+
+    /// Those with the tag that are neither proven dead nor have answered.
+    private List<Ec2Instance> silentInstances(List<Member> alive) {
+        Set<String> unreported = new ClosedWorld(facts).silentInstances();
+        MemberIndex inGossip = MemberIndex.of(alive);
+        List<Ec2Instance> silent = new ArrayList<>();
+        for (Ec2Instance instance : tagged()) {
+            boolean isOwn = instance.id().equals(facts.instanceId());
+            boolean isDead = facts.ledger().proof(instance.id()).isPresent();
+            if (!isOwn && !isDead && unreported.contains(instance.id()) && !passesProbe(instance, inGossip)) {
+                silent.add(instance);
+            }
+        }
+        return silent;
+    }
+
+    private boolean passesProbe(Ec2Instance instance, MemberIndex inGossip) {
+        if (instance.state() != State.RUNNING || instance.address().isEmpty()) {
+            return false;
+        }
+        return passesProbe(instance.address().get(), inGossip.has(instance) || !seesGossip());
+    }
+
+    /// A server whose HTTP API is closed is left to Consul, which asks each server in gossip for its peers by RPC.
+    private boolean passesProbe(String address, boolean isInGossip) {
+        return switch (probes.getOrDefault(address, PeerProbe.SILENT)) {
+            case NO_PEERS -> true;
+            case RPC_ONLY -> isInGossip;
+            case HAS_PEERS, SILENT -> false;
+        };
+    }
+
+    /// Whether it is in this server's autoscaling group, or was seen as a server.
+    private boolean isServer(Ec2Instance instance) {
+        boolean isInOwnGroup = tagged().stream()
+                .anyMatch(own -> own.id().equals(facts.instanceId()) && own.sharesGroupWith(instance));
+        boolean isInLedger = facts.ledger().names().values().stream().anyMatch(names -> names.contains(instance.id()));
+        return isInOwnGroup || isInLedger || MemberIndex.of(facts.members()).has(instance);
+    }
+
+    private Decision<Permit> waitFor(List<String> servers) {
+        if (servers.stream().allMatch(facts.ledger()::wasTerminated)) {
+            return new Decision.Wait<>(
+                    facts.at().plus(DeathProof.SPACING),
+                    "EC2 must say twice, 30 s apart, that an instance is terminated",
+                    String.join(", ", new TreeSet<>(servers)));
+        }
+        List<String> notTerminated = servers.stream().filter(name -> !facts.ledger().wasTerminated(name)).toList();
+        return new Decision.Blocked<>(Reason.SILENT, notTerminated, "");
+    }
+
+    /// An EC2 that has never answered this server may never do so, and the cluster must get a leader all the same.
+    private Decision<Permit> decideByEc2(Set<String> givenUp) {
+        if (Ec2Round.trusted(facts.ec2().tagged(), facts.instanceId()).isPresent()) {
+            return new Decision.Do<>(new Permit(givenUp));
+        }
+        String detail = "its answer doesn't show " + facts.instanceId() + " running with the tag";
+        boolean isDenied = false;
+        if (facts.ec2().tagged() instanceof AwsFailure failure) {
+            detail = failure.detail();
+            isDenied = failure.kind() == AwsFailure.Kind.DENIED;
+        }
+        if (facts.ledger().listed().isPresent()) {
+            return new Decision.Blocked<>(Reason.EC2, List.of(), detail);
+        }
+        Duration patience = patienceWithEc2(isDenied);
+        if (hasWaited(patience)) {
+            return new Decision.Do<>(new Permit(Set.of("EC2")));
+        }
+        String why = "EC2 is waited for up to " + patience.toMinutes() + " minutes";
+        return new Decision.Wait<>(since.plus(patience), why, detail);
+    }
+
+    private Duration patienceWithEc2(boolean isDenied) {
+        if (goal.joinsByTagOnly()) {
+            return PATIENCE_WITH_EC2;
+        }
+        return isDenied ? Duration.ZERO : PATIENCE;
+    }
+
+    private List<Ec2Instance> tagged() {
+        return facts.ec2().tagged() instanceof Instances found ? found.all() : List.of();
+    }
+
+    private boolean hasWaited(Duration duration) {
+        return !facts.at().isBefore(since.plus(duration));
+    }
+}

@@ -1,0 +1,120 @@
+package consul.launcher.operator.recovery;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.ApiAnswer;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.recovery.BootstrapPolicy.Permit;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import consul.launcher.protocol.ConsulControl;
+import consul.launcher.time.Durations;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Asks the [BootstrapPolicy] again and again for a server whose bootstrap is deferred, and has Consul restarted when it
+/// may bootstrap.
+final class BootstrapWatch {
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(6);
+
+    /// Consul's default, for a server that doesn't tell its own.
+    private static final int RPC_PORT = 8300;
+
+    private final RecoveryContext context;
+    private final Evidence evidence;
+
+    private Instant attemptEnds = Instant.MIN;
+    private Instant nextLook = Instant.MIN;
+    private int looks;
+    private long aliveServers;
+
+    BootstrapWatch(RecoveryContext context, Evidence evidence) {
+        this.context = context;
+        this.evidence = evidence;
+    }
+
+    /// Called every second.
+    void poll(Step step) throws IOException {
+        if (context.now().isBefore(attemptEnds) || !isLookDue() || !hasNoPeers()) {
+            return;
+        }
+        RecoveryFacts facts = evidence.gather();
+        aliveServers = countAlive(facts.members());
+        Instant afterPause = context.now().plus(Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, looks));
+        nextLook = Collections.min(List.of(afterPause, facts.nextProofAt()));
+        looks++;
+
+        var policy = new BootstrapPolicy(facts, probe(facts), context.goal(), step.need().since());
+        switch (policy.decide()) {
+            case Decision.Do(Permit permit) -> bootstrap(permit, step);
+            case Decision.Blocked<Permit> blocked ->
+                step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("bootstrap"));
+            case Decision.Nothing(String why, String detail) -> step.info("no bootstrap: " + why + ": " + detail);
+            case Decision.Wait(Instant until, String why, String detail) -> {
+                step.info("no bootstrap yet: " + why + ": " + detail);
+                nextLook = Collections.min(List.of(nextLook, until));
+            }
+        }
+    }
+
+    /// EC2 is asked less and less often, but at once when a server has joined.
+    private boolean isLookDue() {
+        if (evidence.wasBlank() && context.agents().servers() instanceof ApiAnswer.Ok(List<Member> servers)
+                && countAlive(servers) > aliveServers) {
+            looks = 0;
+            return true;
+        }
+        return !context.now().isBefore(nextLook);
+    }
+
+    private static long countAlive(List<Member> servers) {
+        return servers.stream().filter(Member::isLiveServer).count();
+    }
+
+    private boolean hasNoPeers() {
+        return context.agents().peers() instanceof ApiAnswer.Ok(List<String> peers) && peers.isEmpty();
+    }
+
+    /// Probes the servers in gossip and the instances with the tag that have given no report.
+    private Map<String, PeerProbe> probe(RecoveryFacts facts) {
+        Set<String> addresses = new TreeSet<>();
+        facts.members().stream().filter(Member::isLiveServer).forEach(member -> addresses.add(member.address()));
+        if (facts.ec2().tagged() instanceof Instances tagged) {
+            tagged.all().stream().map(Ec2Instance::address).forEach(address -> address.ifPresent(addresses::add));
+        }
+        facts.allAnswers().forEach(answer -> addresses.remove(Member.host(answer.address())));
+        int port = facts.self().map(BootstrapWatch::rpcPortOf).orElse(RPC_PORT);
+        return context.agents().probe(addresses, port, PROBE_LIMIT);
+    }
+
+    private static int rpcPortOf(AgentReport server) {
+        return Integer.parseInt(server.address().substring(server.address().lastIndexOf(':') + 1));
+    }
+
+    private void bootstrap(Permit permit, Step step) throws IOException {
+        // Another server may have bootstrapped meanwhile.
+        if (!hasNoPeers()) {
+            return;
+        }
+        if (permit.unknown().isEmpty()) {
+            step.info("no earlier cluster can exist: restarting Consul, which bootstraps a new one");
+        } else {
+            String line = "restarting Consul, which bootstraps a new cluster, although an earlier one can't be ruled"
+                    + " out: no answer from " + String.join(", ", permit.unknown());
+            step.warn(line, line);
+        }
+        context.consul().restartToBootstrap();
+        attemptEnds = context.now().plus(ConsulControl.BOOTSTRAP_ATTEMPT).plus(LONGEST_PAUSE);
+    }
+}

@@ -1,0 +1,126 @@
+package consul.launcher.cluster;
+
+import static consul.launcher.cluster.WithSnapshots.has;
+import static consul.launcher.cluster.WithSnapshots.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// A cluster is bootstrapped only if no earlier one can exist, and every set-up still gets its first leader.
+@Execution(ExecutionMode.CONCURRENT)
+final class BootstrapConsulIT extends WithTaggedServers {
+
+    private static final String BLOCKED = "bootstrap blocked: " + instance(1) + " may hold the data";
+
+    /// `-hcl` is the strongest way to set the number.
+    @Test
+    void waitsForAStoppedServerAlsoAfterARestartAndThenGetsItsData() {
+        prepare("127.0.140.", 1, "");
+        LocalAgent old = form(1).getFirst();
+        write(old, "old");
+        lose(old, "stop");
+
+        LocalAgent replacement = startServer(2, "-hcl=bootstrap_expect=1");
+        awaitWaiting(replacement, 1);
+        replacement.kill();
+        LocalAgent restarted = startServer(2, "-hcl=bootstrap_expect=1");
+        awaitWaiting(restarted, 2);
+
+        cluster.ec2().command("start", "id=" + instance(1));
+        startServer(1);
+        awaitReady(restarted);
+        assertTrue(has(restarted, "old"));
+        LocalCluster.until("the mark's end", () -> Files.notExists(restarted.data().resolve("launcher/founder")));
+    }
+
+    /// @param starts how many the server has had
+    private static void awaitWaiting(LocalAgent server, int starts) {
+        LocalCluster.until(
+                server::logTail,
+                () -> !server.peers().isEmpty() || server.log().split(BLOCKED, -1).length > starts);
+        assertEquals(List.of(), server.peers(), server::logTail);
+    }
+
+    @Test
+    void treatsACommandThatBeginsWithConsulAlikeAndRestoresIt() throws IOException {
+        prepare("127.0.141.", 1, "");
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        LocalAgent old = form(1).getFirst();
+        old.awaitLog("saved snapshot");
+        write(old, "old");
+        cluster.ask(old, "snapshot", "save").exits(0);
+        lose(old, "stop");
+
+        LocalAgent replacement = startByConsulAgent(2);
+        awaitWaiting(replacement, 1);
+        lose(old, "terminate");
+
+        awaitReady(replacement);
+        assertTrue(has(replacement, "old"), replacement::log);
+        assertFalse(replacement.log().contains("asked after the start"), replacement::log);
+    }
+
+    private LocalAgent startByConsulAgent(int number) throws IOException {
+        Path script = Files.writeString(
+                directory.resolve("consul-launcher"),
+                "#!/bin/sh\nshift\nexec '" + cluster.launcher() + "' run consul \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        cluster.useLauncher(server(number), script);
+        Path home = directory.resolve(instance(number));
+        return startServer(
+                number,
+                "-server",
+                "-bootstrap-expect=1",
+                "-node=own-name",
+                "-bind=" + server(number).address(),
+                "-client=" + server(number).address(),
+                "-data-dir=" + home.resolve("data"),
+                "-config-dir=" + home.resolve("config"));
+    }
+
+    /// Each has another HTTP port, so no launcher reaches the other's API. Its token is of no use either.
+    @Test
+    void bootstrapsServersThatCanAskEachOtherOnlyByRpc() {
+        prepare("127.0.142.", 2, "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\"}, ");
+
+        LocalAgent first = startServer(1);
+        startServer(2, "-http-port=8510");
+
+        first.awaitPeers(2);
+        awaitReady(first);
+    }
+
+    @Test
+    void bootstrapsWhereEc2IsDenied() {
+        prepare("127.0.143.", 1, "");
+        cluster.ec2().command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
+
+        LocalAgent server = startServer(1);
+
+        awaitReady(server);
+        assertTrue(server.log().contains("can't be ruled out: no answer from EC2"), server::log);
+    }
+
+    @Test
+    void bootstrapsWhereTheLauncherCannotAskItsOwnAgent() {
+        prepare("127.0.144.", 1, "");
+        variables.put("CONSUL_HTTP_ADDR", "127.0.144.1:1");
+
+        LocalAgent server = startServer(1);
+
+        server.awaitPeers(1);
+        assertTrue(server.log().contains("the launcher can't ask its own agent"), server::log);
+    }
+}

@@ -1,0 +1,118 @@
+package consul.launcher.cluster;
+
+import static consul.launcher.cluster.WithSnapshots.has;
+import static consul.launcher.cluster.WithSnapshots.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// What the survivor of an outage does among other instances, snapshots and clusters.
+@Execution(ExecutionMode.CONCURRENT)
+final class SurvivorConsulIT extends WithTaggedServers {
+
+    private static final String DIVERGED = "this server's raft log is another cluster's";
+
+    @Test
+    void recoversBesideAClientWithTheTagAndNamesAnInstanceThatWouldBlock() {
+        prepare("127.0.145.", 2, "");
+        launch(4, "clients");
+        cluster.start(LocalAgent.Spec.client(instance(4), server(4).address()), variables, "-http-port=8510");
+        List<LocalAgent> servers = form(2);
+        LocalAgent survivor = servers.getFirst();
+        write(survivor, "old");
+
+        launch(5, "others");
+        String warning = "runs no agent of this cluster, and would block a quorum recovery: " + instance(5);
+        Running.Finished doctor = cluster.ask(survivor, "doctor");
+        assertTrue(doctor.stdout().contains(warning), doctor::stdout);
+        LocalCluster.until("a status in time", () -> cluster.ask(survivor, "status").stdout().contains(warning));
+
+        cluster.ec2().command("terminate", "id=" + instance(5));
+        lose(servers.getLast(), "terminate");
+        LocalCluster.until(survivor::logTail, () -> survivor.peers().size() == 1 && has(survivor, "old"));
+    }
+
+    @Test
+    void namesASnapshotThatIsNewerThanItsLogAndLeavesTheChoiceToYou() {
+        prepare("127.0.146.", 3, "");
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
+        List<LocalAgent> servers = form(3);
+        LocalCluster.until("a snapshot", () -> servers.stream().anyMatch(it -> it.log().contains("saved snapshot")));
+        servers.getFirst().kill();
+        LocalAgent other = servers.get(1);
+        write(other, "late");
+        LocalCluster.until("a newer snapshot", () -> cluster.ask(other, "snapshot", "save").exitCode() == 0);
+        servers.subList(1, 3).forEach(server -> lose(server, "terminate"));
+
+        LocalAgent survivor = startServer(1);
+        survivor.awaitLog("By hand: ");
+
+        assertTrue(survivor.log().contains("no: a snapshot is newer than the voter's log"), survivor::logTail);
+        assertEquals(Optional.empty(), survivor.leader());
+        cluster.ask(survivor, "recovery", "apply", "--yes", named("recovery apply", survivor)).exits(0);
+        assertFalse(has(survivor, "late"));
+        cluster.ask(survivor, "snapshot", "restore", "--yes", named("snapshot restore", survivor)).exits(0);
+        LocalCluster.until("the late write", () -> has(survivor, "late"));
+    }
+
+    /// The argument that the log gives a command.
+    private static String named(String command, LocalAgent agent) {
+        return Pattern.compile("consul-launcher " + command + " (\\S+)")
+                .matcher(agent.log())
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The other cluster is bootstrapped by a server that doesn't wait, as one without a launcher.
+    @Test
+    void isNeverReadyOnceItHasFollowedTheLeaderOfAnotherCluster() {
+        prepare("127.0.147.", 2, "");
+        List<LocalAgent> servers = form(2);
+        LocalAgent survivor = servers.getFirst();
+        writeKeys(survivor);
+        awaitCompleteLog(survivor);
+        servers.getLast().kill();
+        LocalCluster.until(survivor::logTail, () -> !survivor.isReady());
+
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
+        LocalAgent stranger = startServer(3, "-hcl=bootstrap=true bootstrap_expect=0");
+        LocalCluster.until(survivor::logTail, () -> survivor.log().contains(DIVERGED) || survivor.isReady());
+        assertFalse(survivor.isReady(), survivor::logTail);
+
+        survivor.kill();
+        stranger.kill();
+        variables.put("CONSUL_QUORUM_RECOVERY", "auto");
+        LocalAgent restarted = startServer(1);
+        LocalCluster.until(restarted::logTail, () -> restarted.log().split("a mix of both", -1).length > 2);
+        assertFalse(restarted.isReady());
+    }
+
+    private static void writeKeys(LocalAgent agent) {
+        for (int key = 0; key < 100; key++) {
+            write(agent, "key" + key);
+        }
+    }
+
+    private static void awaitCompleteLog(LocalAgent server) {
+        Instant written = Instant.now();
+        LocalCluster.until(server::logTail, () -> {
+            String mark = Files.readString(server.data().resolve("launcher/caught-up"));
+            return Instant.parse(mark.split(" ", -1)[0]).isAfter(written);
+        });
+    }
+}

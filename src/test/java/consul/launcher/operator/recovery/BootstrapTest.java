@@ -1,0 +1,196 @@
+package consul.launcher.operator.recovery;
+
+import static consul.launcher.operator.recovery.Scene.instance;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.consul.AgentReport;
+import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// When the server `a`, which has no raft data, bootstraps a cluster with `b` and `c`. The times are simulated.
+final class BootstrapTest {
+
+    private static final List<String> BOOTSTRAP = List.of("stop", "start to bootstrap");
+    private static final long NEVER = -1;
+
+    private final Outage it = new Outage();
+
+    @BeforeEach
+    void emptyTheServers() {
+        it.defersBootstrap = true;
+        it.leader("");
+        for (String letter : List.of("a", "b", "c")) {
+            it.raft(letter, AgentReport.BLANK);
+            it.groups.put(instance(letter), "servers");
+        }
+    }
+
+    /// The seconds from the launcher's start until Consul may bootstrap.
+    private long secondsUntilBootstrap() {
+        Instant start = it.now;
+        InProcessLauncher launcher = it.launcher();
+        for (int i = 0; i < 900 && it.did.isEmpty(); i++) {
+            it.poll(launcher, 1);
+        }
+        if (it.did.isEmpty()) {
+            return NEVER;
+        }
+        assertEquals(BOOTSTRAP, it.did);
+        return Duration.between(start, it.now).toSeconds() - 1;
+    }
+
+    private void assertSaid(String text) {
+        assertTrue(it.said.has(text), it.said::toString);
+    }
+
+    @Test
+    void bootstrapsAtOnceWhereEveryInstanceSaysThatItHasNoData() {
+        assertEquals(0, secondsUntilBootstrap());
+        assertSaid("no earlier cluster can exist");
+    }
+
+    @Test
+    void bootstrapsAsSoonAsTheLastServerHasJoined() {
+        Member last = it.members.removeLast();
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 100);
+        assertSaid("2 of 3 have joined");
+
+        it.members.add(last);
+        it.poll(launcher, 1);
+
+        assertEquals(BOOTSTRAP, it.did);
+    }
+
+    @Test
+    void waitsBesideAServerWithData() {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.raft("d", 100);
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+        assertSaid("raft data on " + instance("d"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TERMINATED")
+    void waitsWithoutLimitForASilentInstanceOfItsGroup(State state) {
+        it.instances.put(instance("d"), state);
+        it.groups.put(instance("d"), "servers");
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+        assertSaid("bootstrap blocked: " + instance("d") + " may hold the data");
+    }
+
+    @Test
+    void waitsWithoutLimitForAnInstanceThatWasSeenAsAServer() {
+        it.instances.put(instance("d"), State.STOPPED);
+        it.members.add(Scene.member(instance("d"), Scene.id("d"), Scene.address("d"), Member.Status.FAILED));
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+    }
+
+    @Test
+    void waitsForTheProofOfADeath() {
+        it.instances.put(instance("d"), State.TERMINATED);
+        it.groups.put(instance("d"), "servers");
+
+        assertEquals(30, secondsUntilBootstrap());
+    }
+
+    @Test
+    void waitsTwoMinutesForAnyOtherInstanceAndNamesIt() {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), "others");
+
+        assertEquals(120, secondsUntilBootstrap());
+        assertSaid("can't be ruled out: no answer from " + instance("d"));
+    }
+
+    @Test
+    void takesNoInstanceForAServerThatGossipShowsAsAClient() {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), "servers");
+        it.members.add(new Member("web", "10.0.0.13", 8301, Member.Status.ALIVE, Map.of("role", "node")));
+
+        assertEquals(0, secondsUntilBootstrap());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_PEERS, 0", "RPC_ONLY, 0", "HAS_PEERS, -1", "SILENT, -1"})
+    void asksAServerInGossipWithoutATokenIfItGivesNoReport(PeerProbe probe, long seconds) {
+        it.reports.remove("b");
+        it.probes.put("b", probe);
+
+        assertEquals(seconds, secondsUntilBootstrap());
+    }
+
+    @Test
+    void leavesNoServerToConsulThatIsNotInGossip() {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), "servers");
+        it.probes.put("d", PeerProbe.RPC_ONLY);
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DENIED, false, 0", "UNREACHABLE, false, 120", "DENIED, true, 300", "THROTTLED, true, 300"})
+    void givesUpOnAnEc2ThatHasNeverAnswered(AwsFailure.Kind kind, boolean joinsByTagOnly, long seconds) {
+        it.failure = Optional.of(new AwsFailure(kind, "test", "test"));
+        it.joinsByTagOnly = joinsByTagOnly;
+
+        assertEquals(seconds, secondsUntilBootstrap());
+        assertSaid("no answer from EC2");
+    }
+
+    @Test
+    void waitsForAnEc2ThatHasAnsweredBefore() {
+        Member last = it.members.removeLast();
+        it.poll(it.launcher(), 10);
+        it.failure = Optional.of(new AwsFailure(AwsFailure.Kind.DENIED, "test", "test"));
+        it.members.add(last);
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+        assertSaid("bootstrap blocked: EC2 can't be asked");
+    }
+
+    @Test
+    void takesAnAttemptBackAfterThirtySecondsAlsoWithoutAnOperatorAndTriesAgain() {
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 30);
+        assertEquals(BOOTSTRAP, it.did);
+
+        launcher.killOperator();
+        it.poll(launcher, 1);
+        assertEquals(List.of("stop", "start to bootstrap", "stop", "start"), it.did);
+
+        assertTrue(it.pollUntil(launcher, () -> it.did.getLast().equals("start to bootstrap")));
+    }
+
+    @Test
+    void leavesAConsulAloneThatHasBootstrappedAndElectsSlowly() {
+        it.disk.texts.put("launcher/founder", "");
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 1);
+
+        it.raft("a", 1);
+        it.poll(launcher, 100);
+
+        assertEquals(BOOTSTRAP, it.did);
+        assertFalse(it.disk.texts.containsKey("launcher/founder"));
+    }
+}
