@@ -1,5 +1,6 @@
 package consul.launcher.health;
 
+import consul.launcher.datadir.DivergedMark;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.FounderMark;
@@ -17,15 +18,23 @@ import java.util.stream.Collectors;
 
 /// What a server's data directory and the other servers mean for the start of its Consul.
 ///
-/// Blank servers found a cluster while the survivor of an outage is away. Its leader would replace the survivor's log.
+/// A server whose bootstrap isn't deferred, as one without a launcher, may bootstrap a cluster while the survivor of an
+/// outage is away. Its leader would replace the survivor's log.
 public record StartGate(RecoveryFiles files, InstantSource clock) {
 
-    /// Blank servers wait 63 s for one that they can't reach, and new instances take longer than that.
+    /// Servers without raft data wait 63 s for one that they can't reach, and new instances take longer than that.
     private static final Duration SAFE_ABSENCE = Duration.ofSeconds(60);
 
     /// The raft ids of the servers beside which the last start was refused. ECS tries again and again, and meanwhile
     /// their log grows, or they are without a leader for a moment.
     private static final String OTHER_CLUSTER = "launcher/other-cluster";
+
+    /// For a server without raft data. What was known of an earlier log says nothing about the next one.
+    public void forgetEarlierLog() throws IOException {
+        files.delete(CompleteMark.FILE);
+        files.delete(OTHER_CLUSTER);
+        new DivergedMark(files).delete();
+    }
 
     /// Why a server with raft state must not start; empty if it may.
     ///

@@ -110,7 +110,6 @@ public final class DataDirectory implements AutoCloseable {
         foreignOwner(data, plan.identity()).ifPresent(problem -> log.warn(problem.line()));
         settleRecovery();
         markNewServer();
-        markEmptyRaftDirectory();
     }
 
     /// The file for health checks. They look into the configured directory, wherever Consul has its data.
@@ -220,23 +219,6 @@ public final class DataDirectory implements AutoCloseable {
             } catch (IOException e) {
                 log.warn("can't record that this server is new, so a restart forgets it:  " + e.getMessage());
             }
-        }
-    }
-
-    /// What the launcher knew of an earlier raft log says nothing about the next one.
-    private void markEmptyRaftDirectory() {
-        if (new StoredNode(data, Optional.empty()).hasRaftData()) {
-            return;
-        }
-        var files = new RecoveryFiles(data);
-        try {
-            files.delete(CompleteMark.FILE);
-            new DivergedMark(files).delete();
-            if (plan.defersBootstrap()) {
-                new BootstrapMark(files).write();
-            }
-        } catch (IOException e) {
-            log.warn("can't record that this server has no raft data: " + e.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package consul.launcher.launch;
 
+import consul.launcher.datadir.BootstrapMark;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiLocation;
@@ -49,8 +50,13 @@ final class EmptyClusterGuard {
     ///
     /// @throws LaunchException if Consul must not start with its data
     void run() {
+        if (!plan.role().equals(Optional.of(AgentRole.SERVER))) {
+            return;
+        }
         try {
-            if (isWatchedServer() && new StoredNode(files.data(), Optional.empty()).hasRaftData()) {
+            if (!new StoredNode(files.data(), Optional.empty()).hasRaftData()) {
+                beginWithoutData();
+            } else if (asksEc2()) {
                 refuseToJoinAnotherCluster();
             }
         } catch (IOException e) {
@@ -58,13 +64,15 @@ final class EmptyClusterGuard {
         }
     }
 
-    /// Whether an operator will ask EC2 for this server's recovery.
-    private boolean isWatchedServer() {
-        return plan.role().equals(Optional.of(AgentRole.SERVER))
-                && plan.identity().instanceId().isPresent()
-                && settings.recovery().mode() != RecoveryMode.OFF
-                && settings.recovery().tag().isPresent()
-                && new FailSafe(settings).allowsAws();
+    private void beginWithoutData() throws IOException {
+        if (plan.defersBootstrap()) {
+            new BootstrapMark(files).write();
+        }
+        gate.forgetEarlierLog();
+    }
+
+    private boolean asksEc2() {
+        return plan.identity().instanceId().isPresent() && new FailSafe(settings).allowsRecoveryByTag();
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {

@@ -49,9 +49,7 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
     List<Flag> deferralOfBootstrap(Identity identity) {
         boolean operatorAsksEc2 = isSupervisedServer()
                 && identity.instanceId().isPresent()
-                && settings.recovery().mode() != RecoveryMode.OFF
-                && settings.recovery().tag().isPresent()
-                && new FailSafe(settings).allowsAws();
+                && new FailSafe(settings).allowsRecoveryByTag();
         if (!operatorAsksEc2 || !agent.expectsServers() || !lacksRaftData()) {
             return List.of();
         }

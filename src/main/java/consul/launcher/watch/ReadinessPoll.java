@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.protocol.Duty;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
@@ -104,7 +105,14 @@ final class ReadinessPoll {
             changes.info("not ready: " + obstacle.get().text());
             return false;
         }
-        return reaches(status.knownLeader().orElseThrow()) && !isClientBeforeRestore();
+        String leader = status.knownLeader().orElseThrow();
+        return reaches(leader) && !hasChangedLeader(leader) && !isClientBeforeRestore();
+    }
+
+    /// A read can wait for the next leader, with whose log this server's hasn't been compared yet.
+    private boolean hasChangedLeader(String leader) {
+        boolean comparesLogs = agent.profile().has(Duty.QUORUM);
+        return !ready && comparesLogs && !agent.client().status().knownLeader().equals(Optional.of(leader));
     }
 
     /// A ready client needn't ask again once it got an answer: it loses its leader before it gets to a new cluster.

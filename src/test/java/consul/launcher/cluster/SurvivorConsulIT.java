@@ -82,11 +82,12 @@ final class SurvivorConsulIT extends WithTaggedServers {
     @Test
     void isNeverReadyOnceItHasFollowedTheLeaderOfAnotherCluster() {
         prepare("127.0.147.", 2, "");
-        List<LocalAgent> servers = form(2);
-        LocalAgent survivor = servers.getFirst();
+        // With quick elections Consul 1.8 would depose the other leader again and again.
+        LocalAgent survivor = startServer(1, "-hcl=performance { raft_multiplier = 10 }");
+        LocalAgent lost = startServer(2);
         writeKeys(survivor);
         awaitCompleteLog(survivor);
-        servers.getLast().kill();
+        lost.kill();
         LocalCluster.until(survivor::logTail, () -> !survivor.isReady());
 
         variables.put("CONSUL_QUORUM_RECOVERY", "off");
@@ -110,6 +111,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
 
     private static void awaitCompleteLog(LocalAgent server) {
         Instant written = Instant.now();
+        awaitFile(server, "launcher/caught-up");
         LocalCluster.until(server::logTail, () -> {
             String mark = Files.readString(server.data().resolve("launcher/caught-up"));
             return Instant.parse(mark.split(" ", -1)[0]).isAfter(written);

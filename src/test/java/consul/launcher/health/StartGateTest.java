@@ -60,6 +60,16 @@ final class StartGateTest {
     }
 
     @Test
+    void forgetsTheOtherClusterWhenTheDataIsGivenUp() throws IOException {
+        assertTrue(refusesBeside(server("x", "Leader", 10, "x", "y", "z")));
+
+        gate.forgetEarlierLog();
+        recordCommitted();
+
+        assertFalse(refusesBeside(server("x", "Leader", 120, "x", "y", "z")));
+    }
+
+    @Test
     void goesOnRefusingTheSameClusterWhileItsServersAreReplaced() throws IOException {
         List<AgentReport> founders =
                 List.of(server("x", "Leader", 10, "x", "y"), server("y", "Follower", 10, "x", "y"));

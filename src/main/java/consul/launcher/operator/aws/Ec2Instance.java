@@ -16,11 +16,6 @@ public record Ec2Instance(String id, State state, Optional<String> address, Opti
         this(id, state, address, Optional.empty());
     }
 
-    /// Whether both are in the same autoscaling group.
-    public boolean sharesGroupWith(Ec2Instance other) {
-        return group.isPresent() && group.equals(other.group);
-    }
-
     /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_InstanceState.html>
     public enum State {
         PENDING("pending"),

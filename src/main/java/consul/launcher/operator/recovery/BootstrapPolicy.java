@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import java.util.HashSet;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.PeerProbe;
@@ -82,8 +83,13 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
 
         List<String> servers = silentMembers(alive);
         Set<String> others = new TreeSet<>();
+        Set<String> serverInstances = serverInstances();
         for (Ec2Instance instance : silentInstances(alive)) {
-            (isServer(instance) ? servers : others).add(instance.id());
+            if (serverInstances.contains(instance.id())) {
+                servers.add(instance.id());
+            } else {
+                others.add(instance.id());
+            }
         }
         if (!servers.isEmpty()) {
             return waitFor(servers);
@@ -155,12 +161,22 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         };
     }
 
-    /// Whether it is in this server's autoscaling group, or was seen as a server.
-    private boolean isServer(Ec2Instance instance) {
-        boolean isInOwnGroup = tagged().stream()
-                .anyMatch(own -> own.id().equals(facts.instanceId()) && own.sharesGroupWith(instance));
-        boolean isInLedger = facts.ledger().names().values().stream().anyMatch(names -> names.contains(instance.id()));
-        return isInOwnGroup || isInLedger || MemberIndex.of(facts.members()).has(instance);
+    /// The instances that were seen as servers, and all others of their autoscaling groups.
+    private Set<String> serverInstances() {
+        Set<String> seen = new HashSet<>(Set.of(facts.instanceId()));
+        facts.ledger().names().values().forEach(seen::addAll);
+        MemberIndex inGossip = MemberIndex.of(facts.members());
+        Set<String> groups = new HashSet<>();
+        for (Ec2Instance instance : tagged()) {
+            if (seen.contains(instance.id()) || inGossip.has(instance)) {
+                seen.add(instance.id());
+                instance.group().ifPresent(groups::add);
+            }
+        }
+        tagged().stream()
+                .filter(instance -> instance.group().filter(groups::contains).isPresent())
+                .forEach(instance -> seen.add(instance.id()));
+        return seen;
     }
 
     private Decision<Permit> waitFor(List<String> servers) {

@@ -56,7 +56,7 @@ public final class NewerSnapshotSearch {
     private void search(RecoveryPlan plan) {
         found = Optional.empty();
         var listing = new FutureTask<>(() -> context.store().snapshotsOf(plan.voter().node().datacenter()));
-        context.background().execute(listing);
+        Thread.startVirtualThread(listing);
         try {
             List<Entry> snapshots = listing.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
             found = snapshots.stream().filter(it -> isAhead(it, plan)).map(Entry::name).findFirst();

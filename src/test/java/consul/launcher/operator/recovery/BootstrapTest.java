@@ -96,6 +96,15 @@ final class BootstrapTest {
     }
 
     @Test
+    void waitsWithoutLimitForASilentInstanceOfAnotherServersGroup() {
+        it.instances.put(instance("d"), State.STOPPED);
+        it.groups.put(instance("b"), "servers of another zone");
+        it.groups.put(instance("d"), "servers of another zone");
+
+        assertEquals(NEVER, secondsUntilBootstrap());
+    }
+
+    @Test
     void waitsWithoutLimitForAnInstanceThatWasSeenAsAServer() {
         it.instances.put(instance("d"), State.STOPPED);
         it.members.add(Scene.member(instance("d"), Scene.id("d"), Scene.address("d"), Member.Status.FAILED));

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// tests whose names begin with `still` show the known [Gap]s: whoever closes one turns its test round.
 final class EmptyClusterTest {
 
-    private static final int LOSS = 60;
+    /// Late enough for the survivor's log to be longer than what a new cluster writes in a minute.
+    private static final int LOSS = 140;
 
     /// @param script adds to the story what happens beside the loss
     private static Oracle play(Weakness weakness, Consumer<Cast> script) {
@@ -119,14 +120,18 @@ final class EmptyClusterTest {
     }
 
     @Test
-    void stillBootstrapsOnAServerWithoutALauncher() {
-        Oracle oracle = play(Weakness.NONE, cast -> {
-            cast.survivorIsDown(0, 200);
+    void stillBootstrapsOnAServerWithoutALauncherAndThenKeepsTheSurvivorFromStarting() {
+        Consumer<Cast> script = cast -> {
+            cast.survivorIsDown(0, 90);
             cast.replacementsBoot(20, 30, 40);
             cast.at(0, _ -> cast.history().cloud.servers.getLast().hasMetadata = false);
-        });
+        };
+
+        Oracle oracle = play(Weakness.NONE, script);
 
         assertHasOnly(Gap.NO_LAUNCHER, oracle);
+        assertEquals(0, oracle.countOf(Event.DATA_REPLACED));
+        assertEquals(1, play(Weakness.STARTS_BESIDE_ANYBODY, script).countOf(Event.DATA_REPLACED));
     }
 
     @Test
@@ -144,7 +149,7 @@ final class EmptyClusterTest {
     void stillBootstrapsIfEc2NeverAnswers() {
         Oracle oracle = play(Weakness.NONE, cast -> {
             cast.history().cloud.troubles.add(new Troubled(Trouble.UNREACHABLE, LOSS, LOSS + 1000, ""));
-            cast.survivorIsDown(0, 400);
+            cast.survivorIsDown(0, 340);
             cast.replacementsBoot(20, 30, 40);
         });
 

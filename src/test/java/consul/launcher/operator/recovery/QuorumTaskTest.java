@@ -122,10 +122,12 @@ final class QuorumTaskTest {
     }
 
     @Test
-    void asksEc2OnlyOnceSomethingIsWrong() {
+    void asksEc2OnceForTheServersAndOftenOnlyWhenOneHasFailed() {
         InProcessLauncher launcher = it.calm(it.launcher());
-        assertEquals(List.of(), it.given);
+        it.poll(launcher, 600);
+        assertEquals(1, it.given.size());
 
+        it.given.clear();
         it.fail("c");
         it.poll(launcher, 600);
         // After at most 20 seconds, then after 5, 10, 20, 40 seconds, then every minute. By tag and by id.

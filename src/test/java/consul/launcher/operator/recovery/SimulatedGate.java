@@ -13,8 +13,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 
-/// What one launcher process does about empty clusters, beside its operator. Before Consul starts that is the shipped
-/// [StartGate]. Afterwards it is a model of `FoundingWait`, which needs an HTTP client.
+/// The shipped [StartGate] of one launcher process, among simulated servers.
 final class SimulatedGate {
 
     private final SimulatedServer server;
@@ -38,7 +37,7 @@ final class SimulatedGate {
         var gate = new StartGate(files, () -> SimulatedEc2.time(history.now));
         try {
             if (server.disk.isBlank()) {
-                files.delete(CompleteMark.FILE);files.delete("launcher/other-cluster");files.delete("launcher/diverged");
+                gate.forgetEarlierLog();
                 return true;
             }
             return gate.refusal(this::taggedServers).isEmpty();
@@ -49,7 +48,7 @@ final class SimulatedGate {
     }
 
     private List<AgentReport> taggedServers() {
-        if (Boolean.getBoolean("nogate")) {
+        if (history.weakness == Weakness.STARTS_BESIDE_ANYBODY) {
             return List.of();
         }
         if (!(history.cloud.round(server, history.now).tagged() instanceof Instances found)) {

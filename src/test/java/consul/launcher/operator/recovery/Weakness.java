@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// these proves nothing about the real one.
 enum Weakness {
     NONE,
+    /// A survivor starts beside any leader. That matters only within a [Gap], so `EmptyClusterTest` shows it.
+    STARTS_BESIDE_ANYBODY,
     /// Whoever can't be reached counts as dead.
     UNREACHABLE_IS_DEAD(Kind.FALSE_REASON, 42),
     /// Whoever is silent counts as blank.
