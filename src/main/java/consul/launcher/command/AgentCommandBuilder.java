@@ -10,6 +10,7 @@ import static consul.launcher.config.ConsulOption.DISCOVERY_MAX_STALE;
 import static consul.launcher.config.ConsulOption.DNS_CACHE;
 import static consul.launcher.config.ConsulOption.LEAVE_ON_TERMINATE;
 import static consul.launcher.config.ConsulOption.MAX_CONNECTIONS;
+import static consul.launcher.config.ConsulOption.MIN_QUORUM;
 import static consul.launcher.config.ConsulOption.NODE;
 import static consul.launcher.config.ConsulOption.NODE_ID;
 import static consul.launcher.config.ConsulOption.RECONNECT_TIMEOUT;
@@ -63,6 +64,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(role::ui).unless(UI),
                 automatic(role::uiOfServer).unless(UI),
                 requested(role::bootstrapExpect).unless(BOOTSTRAP_EXPECT),
+                automatic(role::minQuorum).unless(MIN_QUORUM),
                 automatic(node::name).unless(NODE).thenNote("-node from metadata not passed"),
                 automatic(node::id).unless(NODE, NODE_ID, DISABLE_HOST_NODE_ID),
                 automatic(network::advertise).unless(ADVERTISE).thenNote("-advertise from metadata not passed"),

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /// @param explicit Consul's own arguments and configuration, which beat the variables
 public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit) {
 
+    /// A smaller cluster survives no loss, and autopilot removes none of its voters.
+    public static final int SMALLEST_REDUNDANT_CLUSTER = 3;
+
     /// Empty where Consul will print its help and end.
     public Optional<AgentRole> role() {
         if (explicit.arguments().asksForHelp()) {
@@ -51,6 +54,11 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
         boolean roleIsSet =
                 explicit.has(ConsulOption.SERVER) || variables.server().isPresent();
         return isServer() || (!roleIsSet && !explicit.isComplete());
+    }
+
+    /// How many servers the cluster is to have; 0 if that isn't known.
+    public int clusterSize() {
+        return explicit.expectedServers().or(variables::bootstrapExpect).orElse(0);
     }
 
     /// Whether the agent is told of others to join.

@@ -7,7 +7,7 @@ import consul.launcher.variable.Origin;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives `-server`, `-ui`, `-bootstrap-expect` and `leave_on_terminate`.
+/// Derives `-server`, `-ui`, `-bootstrap-expect`, `autopilot.min_quorum` and `leave_on_terminate`.
 record RoleFlags(AgentDefinition agent) {
 
     List<Flag> server() {
@@ -39,6 +39,17 @@ record RoleFlags(AgentDefinition agent) {
             return List.of();
         }
         return List.of(Flag.of(Origin.variable(AgentSettings.BOOTSTRAP_EXPECT), "-bootstrap-expect=" + servers.get()));
+    }
+
+    /// Keeps a failed server a voter until its replacement votes. Otherwise autopilot removes one that is cut off for
+    /// seconds, and its return doesn't help a cluster that has lost another server meanwhile.
+    List<Flag> minQuorum() {
+        int size = agent.clusterSize();
+        if (!agent.isServer() || size < AgentDefinition.SMALLEST_REDUNDANT_CLUSTER) {
+            return List.of();
+        }
+        Origin origin = Origin.byDefault("the expected number of servers");
+        return List.of(Flag.of(origin, "-hcl=autopilot{min_quorum=" + size + "}"));
     }
 
     /// By default a client leaves on SIGTERM and a server stays a member. Only `-hcl` can change that: it has no flag.

@@ -23,7 +23,7 @@ public final class SecretMasker {
     /// The texts of the `-hcl` flags that the launcher derives, which hold no secret.
     private static final String OWN_HCL =
             "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]|use_streaming_backend=false"
-                    + "|limits[{]http_max_conns_per_client=[0-9]++[}]"
+                    + "|limits[{]http_max_conns_per_client=[0-9]++[}]|autopilot[{]min_quorum=[0-9]++[}]"
                     + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
 
     private static final String HCL = "hcl(?!.(?:" + OWN_HCL + ")$)";

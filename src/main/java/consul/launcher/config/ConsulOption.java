@@ -8,6 +8,7 @@ public enum ConsulOption {
     UI("-ui", "-ui-dir", "ui", "ui_config.enabled", "ui_dir", "ui_config.dir"),
     BOOTSTRAP("-bootstrap", "bootstrap"),
     BOOTSTRAP_EXPECT("-bootstrap-expect", "bootstrap_expect"),
+    MIN_QUORUM("autopilot.min_quorum"),
     NODE("-node", "node_name"),
     NODE_ID("-node-id", "node_id"),
     DISABLE_HOST_NODE_ID("-disable-host-node-id", "disable_host_node_id"),

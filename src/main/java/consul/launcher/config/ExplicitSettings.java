@@ -131,6 +131,11 @@ public final class ExplicitSettings {
         return number("-bootstrap-expect", "bootstrap_expect").filter(count -> count >= 0);
     }
 
+    /// The value of `autopilot.min_quorum`; empty if it isn't set or is no number.
+    public Optional<Integer> minQuorum() {
+        return value(ConsulOption.MIN_QUORUM).flatMap(ConfigurationText::wholeNumber);
+    }
+
     /// A port; 0 or less if it is turned off.
     ///
     /// @param otherwise the result if it isn't set, or is no port

@@ -220,6 +220,12 @@ public final class ConsulClient {
         return transport.json(request, AutopilotServer::list);
     }
 
+    /// Autopilot's `min_quorum`, as the cluster's state has it.
+    public ApiAnswer<Long> minQuorum() {
+        ApiRequest request = get("/v1/operator/autopilot/configuration").needing(AclRule.OPERATOR_READ);
+        return transport.json(request, json -> Json.number(json, "MinQuorum"));
+    }
+
     /// Joins the agent to another. Never give it its own address: that counts as a success.
     ///
     /// @param other a name or an address, with or without the port of gossip

@@ -49,7 +49,7 @@ final class DoctorConsulIT {
 
             awaitDoctor(cluster, servers.getFirst(), "only 2 of 3 are alive");
             String missing = servers.getLast().spec().id();
-            servers.getFirst().awaitStatus(missing, "left");
+            servers.getFirst().awaitStatus(missing, "failed");
             String status = cluster.ask(servers.getFirst(), "status").stdout();
             assertTrue(status.contains(missing), status);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// [Draft] says how a launch is written here. WHO and META stand for the flags with the instance's name and address,
-/// and with its node metadata.
+/// and with its node metadata; QUORUM stands for autopilot's `min_quorum` of three servers.
 class AgentCommandBuilderTest {
 
     @ParameterizedTest
@@ -33,17 +33,19 @@ class AgentCommandBuilderTest {
             agent -client 127.0.0.1                          | CLIENT | WHO META
             agent -bind 10.0.0.9                             | CLIENT | -node=i-1 -client=0.0.0.0 META
             # servers
-            CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 agent | SERVER | -server -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
-            CONSUL_SERVER=1 CONSUL_UI=false BOOTSTRAP_EXPECT=3 agent | SERVER | -server -bootstrap-expect=3 WHO -client=0.0.0.0 META
-            BOOTSTRAP_EXPECT=3 agent -server                 | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
-            BOOTSTRAP_EXPECT=3 agent --server=T              | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
-            agent -server -bootstrap-expect=3                | SERVER | -ui WHO -client=0.0.0.0 META
-            agent -server -bootstrap-expect 3 -ui            | SERVER | WHO -client=0.0.0.0 META
+            CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 agent | SERVER | -server -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
+            CONSUL_SERVER=1 CONSUL_UI=false BOOTSTRAP_EXPECT=3 agent | SERVER | -server -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
+            BOOTSTRAP_EXPECT=3 agent -server                 | SERVER | -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
+            BOOTSTRAP_EXPECT=3 agent --server=T              | SERVER | -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
+            agent -server -bootstrap-expect=3                | SERVER | -ui QUORUM WHO -client=0.0.0.0 META
+            agent -server -bootstrap-expect 3 -ui            | SERVER | QUORUM WHO -client=0.0.0.0 META
             agent -server -retry-join first                  | SERVER | -ui WHO -retry-interval=2s -client=0.0.0.0 META
             agent -server -bootstrap                         | SERVER | -ui WHO -client=0.0.0.0 META
             agent -server -bootstrap-expect=0                | SERVER | -ui WHO -client=0.0.0.0 META
-            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap-expect=3 | SERVER | -server -ui WHO -client=0.0.0.0 META
+            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap-expect=3 | SERVER | -server -ui QUORUM WHO -client=0.0.0.0 META
+            BOOTSTRAP_EXPECT=2 agent -server                 | SERVER | -ui -bootstrap-expect=2 WHO -client=0.0.0.0 META
             # the user's own
+            BOOTSTRAP_EXPECT=3 agent -server -hcl=autopilot{min_quorum=0} | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
             agent -node x                                    | CLIENT | -advertise=10.0.0.5 -client=0.0.0.0 META
             agent -node -server                              | CLIENT | -advertise=10.0.0.5 -client=0.0.0.0 META
             agent -node-meta availability-zone:x             | CLIENT | WHO -client=0.0.0.0 -node-meta=instance-id:i-1
@@ -58,8 +60,8 @@ class AgentCommandBuilderTest {
             card=10.0.0.5 agent                              | CLIENT | WHO META
             card=10.0.0.5 agent -node=x -advertise=10.0.0.5  | CLIENT | META
             card=10.0.0.5 network=AWSVPC agent               | CLIENT | WHO -client=0.0.0.0 META
-            card=10.0.0.5 BOOTSTRAP_EXPECT=3 agent -server   | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
-            network=HOST BOOTSTRAP_EXPECT=3 agent -server    | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
+            card=10.0.0.5 BOOTSTRAP_EXPECT=3 agent -server   | SERVER | -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
+            network=HOST BOOTSTRAP_EXPECT=3 agent -server    | SERVER | -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
             agent -bind=127.0.0.1                            | CLIENT | WHO -client=0.0.0.0 META
             here=172.17.0.2 agent -bind=172.17.0.2           | CLIENT | WHO -client=0.0.0.0 META
             TAG_KEY=a TAG_VALUE=b agent -bind=fd00::5 | CLIENT | -node=i-1 -retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=public_v6 region=eu-west-1 -client=0.0.0.0 META
@@ -70,7 +72,7 @@ class AgentCommandBuilderTest {
             CONSUL_SERVER=x BOOTSTRAP_EXPECT=y TAG_KEY=z CONSUL_RETRY_JOIN=a;b agent --dev=true -node x | DEV | ^^
             CONSUL_SERVER=maybe agent -help                  |        | ^^
             TAG_KEY=x agent -node --help                     |        | ^^
-            BOOTSTRAP_EXPECT=3 agent -server -dev=false      | SERVER | -ui -bootstrap-expect=3 WHO -client=0.0.0.0 META
+            BOOTSTRAP_EXPECT=3 agent -server -dev=false      | SERVER | -ui -bootstrap-expect=3 QUORUM WHO -client=0.0.0.0 META
             """)
     void derivesWhatIsMissing(String line, AgentRole role, String derived) {
         Draft draft = Draft.of(line);
@@ -78,7 +80,8 @@ class AgentCommandBuilderTest {
         assertEquals(List.of(), draft.problems());
         assertEquals(role, draft.definition().role().orElse(null));
         assertEquals(
-                derived.replace("WHO", "-node=i-1 -advertise=10.0.0.5")
+                derived.replace("QUORUM", "-hcl=autopilot{min_quorum=3}")
+                        .replace("WHO", "-node=i-1 -advertise=10.0.0.5")
                         .replace("META", "-node-meta=availability-zone:eu-west-1a -node-meta=instance-id:i-1"),
                 draft.derived());
     }
@@ -154,6 +157,7 @@ class AgentCommandBuilderTest {
                         "-bind=0.0.0.0: variable CONSUL_BIND",
                         "-server: variable CONSUL_SERVER",
                         "-bootstrap-expect=3: variable BOOTSTRAP_EXPECT",
+                        "-hcl=autopilot{min_quorum=3}: default: the expected number of servers",
                         "-node=i-1: metadata EC2 instance-id",
                         "-advertise=10.0.0.5: metadata EC2 local-ipv4",
                         "-retry-join provider=aws tag_key=a tag_value=b service=ec2 addr_type=private_v4 region=eu-west-1:"

@@ -48,7 +48,6 @@ final class TaskDefinitionsConsulIT {
         LocalAgent stays = servers.getFirst();
         LocalAgent deployed = servers.getLast();
         deployed.stop();
-        stays.awaitPeers(2);
 
         LocalAgent foreign = start(deployed.spec(), ClusterSecrets.certificates(cluster));
         awaitFailure(foreign, "locked out");

@@ -81,8 +81,20 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
         servers.checkCount();
         new ClusterExam(agent, report).run(role, settings);
         if (agents.size() == 1) {
+            checkAutopilot(agent, agents.getFirst());
             checkServices(agent, agents.getFirst());
         }
+    }
+
+    private void checkAutopilot(ConsulClient agent, List<String> arguments) {
+        if (role == AgentRole.SERVER && clusterSize() > 0) {
+            new AutopilotExam(agent, report).run(clusterSize(), ExplicitSettings.of(arguments));
+        }
+    }
+
+    /// 0 if it isn't known.
+    private int clusterSize() {
+        return settings.agent().bootstrapExpect().orElse(0);
     }
 
     private void checkServices(ConsulClient agent, List<String> arguments) {
