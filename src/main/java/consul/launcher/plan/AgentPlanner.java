@@ -79,6 +79,7 @@ final class AgentPlanner {
         ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
+        new RaftStoreCheck(agent, context.runner(), findings).run(data);
 
         // Which instance this is. Asked even after a problem, so that all problems come at once.
         Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent);

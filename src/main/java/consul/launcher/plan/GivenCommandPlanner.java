@@ -56,6 +56,7 @@ final class GivenCommandPlanner {
         ContainerPlanner.DataLocation location = container.dataLocation(List.of());
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, new GeneratedConfig());
+        new RaftStoreCheck(agent, context.runner(), findings).run(data);
         if (findings.hasProblems()) {
             return findings.refuse(agent.role(), data, discovery);
         }
