@@ -19,6 +19,10 @@ public enum AgentCondition {
     /// The server has raft state, and too few of its voters are left for a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),
 
+    /// The server has raft state and reaches too few voters, but they may have a leader without it.
+    CUT_OFF("this server can't reach the other voters, though EC2 says that their instances run: check the security"
+            + " group, and the ports 8300, 8301 and 8500"),
+
     /// It isn't ready, and nothing shows that the fault is its own.
     WAITING("the agent isn't ready: see 'consul-launcher ready'"),
 

@@ -9,13 +9,22 @@ import consul.launcher.consul.Readiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Finds the [AgentCondition] by asking the own agent, and the other voters of a server without a leader.
-public record ConditionProbe(AgentRole role, ConsulClient agent) {
+///
+/// @param runningHosts the addresses of servers' instances that are known to run, and not known to have failed. Asked
+///     only for a server that hasn't passed the check yet, and reaches too few voters
+public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<String>> runningHosts) {
 
     /// A busy agent answers within this time. It is above the 7 s for which Consul repeats a request that no server
     /// answers, with the last pause between two attempts.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /// For a caller that knows nothing of the servers' instances.
+    public ConditionProbe(AgentRole role, ConsulClient agent) {
+        this(role, agent, List::of);
+    }
 
     /// @param admitted see [TaskHealth]
     public AgentCondition find(boolean isReady, boolean admitted) {
@@ -48,7 +57,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent) {
             return AgentCondition.WAITING;
         }
         if (leader.isEmpty()) {
-            return new VoterSurvey(agent).condition();
+            return new VoterSurvey(agent, admitted ? List::of : runningHosts).condition();
         }
         // Consul logs a failed read as an error, and before the admission its result would change nothing.
         boolean isCutOff = admitted && agent.readFromLeader(PATIENCE).isRefusedWith(500);

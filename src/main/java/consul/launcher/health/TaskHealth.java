@@ -32,6 +32,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
             case WORKING -> true;
             case VOTE_UNKNOWN, SURVIVING -> condition.hasLasted(CONFIRMATION, now);
             case LOG_BEHIND, FOUNDING, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
+            case CUT_OFF -> false;
         };
     }
 
@@ -49,6 +50,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
             case LOCKED_OUT, HUNG -> condition.hasLasted(CONFIRMATION, now);
             case API_CLOSED -> condition.hasLasted(LONGEST_RESTART, now);
             case WORKING, LOG_BEHIND, FOUNDING, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
+            case CUT_OFF -> false;
         };
     }
 

@@ -6,16 +6,21 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /// Tells an outage from a lock-out, for a server without a leader. It asks the voters of the server's configuration by
 /// HTTP and without a token, which works whatever is wrong with the server's own key or certificate.
-record VoterSurvey(ConsulClient agent) {
+///
+/// @param runningHosts see [ConditionProbe]
+record VoterSurvey(ConsulClient agent, Supplier<List<String>> runningHosts) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -23,17 +28,38 @@ record VoterSurvey(ConsulClient agent) {
         HAS_LEADER,
         /// It runs, and has raft state or doesn't tell.
         PRESENT,
-        GONE
+        /// Its host can be reached, and no Consul with raft state answers there.
+        GONE,
+        /// Nothing comes back from its host, as from one that is terminated or behind a security group.
+        UNREACHED
     }
 
     AgentCondition condition() {
-        List<Voter> voters = voterAddresses().stream().map(this::ask).toList();
-        if (voters.contains(Voter.HAS_LEADER)) {
+        Map<String, Voter> voters = new HashMap<>();
+        voterAddresses().forEach(address -> voters.put(address, ask(address)));
+        if (voters.containsValue(Voter.HAS_LEADER)) {
             return AgentCondition.LOCKED_OUT;
         }
-        boolean isBlank = voters.isEmpty();
-        boolean hasQuorum = Collections.frequency(voters, Voter.PRESENT) > voters.size() / 2;
-        return isBlank || hasQuorum ? AgentCondition.WAITING : AgentCondition.SURVIVING;
+        int majority = voters.size() / 2 + 1;
+        if (voters.isEmpty() || those(Voter.PRESENT, voters).size() >= majority) {
+            return AgentCondition.WAITING;
+        }
+        return doEnoughRun(those(Voter.UNREACHED, voters), majority) ? AgentCondition.CUT_OFF : AgentCondition.SURVIVING;
+    }
+
+    private static List<String> those(Voter state, Map<String, Voter> voters) {
+        return voters.keySet().stream()
+                .filter(address -> voters.get(address) == state)
+                .toList();
+    }
+
+    /// Whether the voters at these raft addresses may have a leader among themselves.
+    private boolean doEnoughRun(List<String> unreached, int majority) {
+        if (unreached.size() < majority) {
+            return false;
+        }
+        List<String> running = runningHosts.get();
+        return unreached.stream().map(Member::host).filter(running::contains).count() >= majority;
     }
 
     /// Its own is among them. Without a token, voters can't be told from the other servers of the configuration.
@@ -54,7 +80,7 @@ record VoterSurvey(ConsulClient agent) {
             case ApiAnswer.Ok<String> _ -> isBlank(other) ? Voter.GONE : Voter.PRESENT;
             case ApiAnswer.Unreachable<String> frozen when frozen.sent() -> Voter.GONE;
             // Its API may be closed to other hosts.
-            default -> listensAt(raftAddress) ? Voter.PRESENT : Voter.GONE;
+            default -> tryRaftPort(raftAddress);
         };
     }
 
@@ -63,13 +89,15 @@ record VoterSurvey(ConsulClient agent) {
         return other.peers() instanceof ApiAnswer.Ok(List<String> peers) && peers.isEmpty();
     }
 
-    private static boolean listensAt(String raftAddress) {
+    private static Voter tryRaftPort(String raftAddress) {
         int port = Integer.parseInt(raftAddress.substring(raftAddress.lastIndexOf(':') + 1));
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(Member.host(raftAddress), port), (int) TIMEOUT.toMillis());
-            return true;
+            return Voter.PRESENT;
+        } catch (ConnectException refused) {
+            return Voter.GONE;
         } catch (IOException e) {
-            return false;
+            return Voter.UNREACHED;
         }
     }
 }

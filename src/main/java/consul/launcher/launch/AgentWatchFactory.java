@@ -12,6 +12,7 @@ import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
 import consul.launcher.dispatch.Dispatcher;
 import consul.launcher.dispatch.OperatorCommand;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.log.Log;
@@ -93,6 +94,7 @@ final class AgentWatchFactory {
                 notices(identity),
                 statusLine(client, files),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
+                () -> ServerSearch.run(operatorCommand(location, identity, clock), log),
                 pause,
                 new Dispatcher(operatorCommand(location, identity, clock), pause, clock, log),
                 clock);

@@ -26,7 +26,7 @@ final class DeadVoterPoll {
     private int pollsWithoutLeader;
     private boolean warned;
 
-    /// @param isLockedOut whether a voter was seen to have a leader
+    /// @param isLockedOut whether the other voters have a leader, or may have one out of this server's reach
     DeadVoterPoll(ConsulClient agent, BooleanSupplier isLockedOut, Log log) {
         this.isLockedOut = isLockedOut;
         this.agent = agent;

@@ -6,9 +6,11 @@ import consul.launcher.health.ConditionProbe;
 import consul.launcher.health.TaskHealth;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
+import consul.launcher.protocol.Duty;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /// Keeps the [HealthFile] of a supervised agent, and restarts a client that hangs. It has a thread of its own, since it
 /// waits long for agents that don't answer, and the [PollLoop] must go on meanwhile.
@@ -20,6 +22,7 @@ final class HealthLoop {
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
 
     private final WatchedAgent agent;
+    private final OutageEvidence outage;
     private final ConditionProbe probe;
     private final Log log;
     private final Log failures;
@@ -30,7 +33,10 @@ final class HealthLoop {
 
     HealthLoop(WatchedAgent agent, Log log) {
         this.agent = agent;
-        this.probe = new ConditionProbe(agent.profile().role(), agent.client());
+        this.outage = new OutageEvidence(agent.files(), agent.serverSearch(), agent.clock(), log);
+        boolean searchesByTag = agent.profile().has(Duty.REJOIN);
+        this.probe = new ConditionProbe(
+                agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
         this.log = log;
         this.failures = log.withoutRepetitions();
         this.health = TaskHealth.starting(agent.clock().instant());
@@ -58,6 +64,10 @@ final class HealthLoop {
                     readiness.obstacle().orElseGet(() -> probe.find(readiness.isReady(), health.admitted()));
             Instant now = agent.clock().instant();
             health = health.after(condition, now);
+            outage.record(health);
+            if (condition == AgentCondition.CUT_OFF) {
+                failures.warn(health.problem());
+            }
             if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
                 restartClient(now);
             }
@@ -92,7 +102,8 @@ final class HealthLoop {
     }
 
     boolean isLockedOut() {
-        return health.condition().state() == AgentCondition.LOCKED_OUT;
+        AgentCondition condition = health.condition().state();
+        return condition == AgentCondition.LOCKED_OUT || condition == AgentCondition.CUT_OFF;
     }
 
     void stop() {

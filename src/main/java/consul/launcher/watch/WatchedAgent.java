@@ -4,6 +4,7 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
 import consul.launcher.dispatch.Operators;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
@@ -11,6 +12,7 @@ import consul.launcher.status.StatusLine;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// What the watch of a supervised agent works with.
 ///
@@ -19,6 +21,7 @@ import java.util.Set;
 /// @param notices empty where this isn't an EC2 instance
 /// @param statusLine empty where none is wanted
 /// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
+/// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
 public record WatchedAgent(
         AgentProfile profile,
         Set<Feature> features,
@@ -28,6 +31,7 @@ public record WatchedAgent(
         Optional<TerminationNotices> notices,
         Optional<StatusLine> statusLine,
         boolean awaitsRestore,
+        Supplier<ServerSearch> serverSearch,
         ConsulPause pause,
         Operators operators,
         InstantSource clock) {}

@@ -64,6 +64,14 @@ final class ConditionProbeTest {
     }
 
     @Test
+    void takesRunningInstancesThatRefuseConnectionsForAnOutage() {
+        agent.configuration = List.of(agent.asVoter(), voterAt("127.0.0.2:1"), voterAt("127.0.0.2:2"));
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), () -> List.of("127.0.0.2"));
+
+        assertEquals(AgentCondition.SURVIVING, probe.find(false, false));
+    }
+
+    @Test
     void takesABlankServerForNoSurvivor() {
         agent.configuration = List.of();
 

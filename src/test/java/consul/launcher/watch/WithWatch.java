@@ -8,6 +8,7 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
@@ -148,6 +149,7 @@ abstract class WithWatch {
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                 Optional.empty(),
                 awaitsRestore,
+                () -> new ServerSearch(List.of(), List.of()),
                 new ConsulPause(control, files, log.log()),
                 operators,
                 () -> now);

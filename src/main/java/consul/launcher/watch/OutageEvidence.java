@@ -1,0 +1,81 @@
+package consul.launcher.watch;
+
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.ServerSearch;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.TaskHealth;
+import consul.launcher.log.Log;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Tells a survivor from a new task that is cut off, since neither reaches its voters. It is a survivor if an earlier
+/// task on its data saw the quorum end, or if EC2 doesn't say that the voters' instances run.
+final class OutageEvidence {
+
+    /// Exists from the time when a task that had passed its check found the quorum lost, until the server works again.
+    /// A task that never passed doesn't write it, or the next task of a failing deployment would pass.
+    static final String MARK = "launcher/quorum-lost";
+
+    /// Each search starts an operator.
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(30);
+
+    private final RecoveryFiles files;
+    private final Supplier<ServerSearch> search;
+    private final InstantSource clock;
+    private final Log log;
+
+    private boolean isMarked;
+    private List<String> running = List.of();
+    private Instant nextSearch = Instant.MIN;
+
+    OutageEvidence(RecoveryFiles files, Supplier<ServerSearch> search, InstantSource clock, Log log) {
+        this.files = files;
+        this.search = search;
+        this.clock = clock;
+        this.log = log.withoutRepetitions();
+        this.isMarked = Files.exists(files.path(MARK));
+    }
+
+    /// See [consul.launcher.health.ConditionProbe].
+    List<String> runningHosts() {
+        if (isMarked) {
+            return List.of();
+        }
+        if (!clock.instant().isBefore(nextSearch)) {
+            askEc2();
+        }
+        return running;
+    }
+
+    /// A search that works finds at least this instance. After one that fails, the last answer stands.
+    private void askEc2() {
+        ServerSearch found = search.get();
+        nextSearch = clock.instant().plus(SEARCH_INTERVAL);
+        found.problems().forEach(log::warn);
+        if (!found.addresses().isEmpty()) {
+            running = found.addresses();
+        }
+    }
+
+    /// Keeps the mark for the next task.
+    void record(TaskHealth health) {
+        AgentCondition condition = health.condition().state();
+        boolean hasLeader = condition == AgentCondition.WORKING || condition == AgentCondition.VOTE_UNKNOWN;
+        try {
+            if (!isMarked && health.admitted() && condition == AgentCondition.SURVIVING) {
+                files.write(MARK, "");
+                isMarked = true;
+            } else if (isMarked && hasLeader) {
+                files.delete(MARK);
+                isMarked = false;
+            }
+        } catch (IOException e) {
+            log.warn("can't record for the next task whether the quorum is lost: " + e.getMessage());
+        }
+    }
+}

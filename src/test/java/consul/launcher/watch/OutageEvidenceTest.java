@@ -1,0 +1,66 @@
+package consul.launcher.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.ServerSearch;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.TaskHealth;
+import consul.launcher.health.Timed;
+import consul.launcher.testkit.RecordedLog;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class OutageEvidenceTest {
+
+    private static final List<String> ALL = List.of("10.0.0.1", "10.0.0.2", "10.0.0.3");
+
+    @TempDir
+    private Path data;
+
+    private List<String> listed = ALL;
+    private Instant now = Instant.EPOCH;
+
+    @Test
+    void tellsTheNextTaskOfAnOutageUntilTheServerWorksAgain() {
+        newTask().record(health(true, AgentCondition.SURVIVING));
+        assertEquals(List.of(), newTask().runningHosts());
+
+        newTask().record(health(true, AgentCondition.WORKING));
+        assertEquals(ALL, newTask().runningHosts());
+    }
+
+    @Test
+    void takesNoWordOfATaskThatNeverPassed() {
+        newTask().record(health(false, AgentCondition.SURVIVING));
+
+        assertEquals(ALL, newTask().runningHosts());
+    }
+
+    @Test
+    void followsEc2AfterAPauseAndKeepsItsAnswerThroughAFailedSearch() {
+        OutageEvidence task = newTask();
+        assertEquals(ALL, task.runningHosts());
+
+        listed = List.of();
+        now = now.plusSeconds(30);
+        assertEquals(ALL, task.runningHosts());
+
+        listed = List.of("10.0.0.1");
+        assertEquals(ALL, task.runningHosts());
+        now = now.plusSeconds(30);
+        assertEquals(listed, task.runningHosts());
+    }
+
+    private OutageEvidence newTask() {
+        return new OutageEvidence(
+                new RecoveryFiles(data), () -> new ServerSearch(listed, List.of()), () -> now, new RecordedLog().log());
+    }
+
+    private TaskHealth health(boolean admitted, AgentCondition condition) {
+        return new TaskHealth(admitted, new Timed<>(condition, now));
+    }
+}
