@@ -29,6 +29,10 @@ public enum AgentCondition {
     LOCKED_OUT("the agent is locked out of its cluster: check its certificate, its gossip key and the ports"
             + " 8300 and 8301"),
 
+    /// A client is locked out, and all servers were lost: the new cluster has a certificate authority of its own.
+    SERVERS_REPLACED("all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
+            + " is restored: see \"Waiting\" in the runbook"),
+
     /// As while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API takes no connection"),
 

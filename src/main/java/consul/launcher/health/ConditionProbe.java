@@ -68,17 +68,25 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
     /// leader still tells its clients so. Where all that a cluster expects are alive and none answers, they refuse
     /// this client.
     private AgentCondition ofUnreadyClient(boolean admitted) {
-        if (!admitted || !seesAllServers()) {
+        if (!admitted) {
             return AgentCondition.WAITING;
         }
-        return agent.leaderOrRefusal(PATIENCE).isRefusedWith(500) ? AgentCondition.LOCKED_OUT : AgentCondition.WAITING;
+        List<Member> servers = agent.servers().toOptional().orElse(List.of());
+        List<Member> alive = servers.stream().filter(ConditionProbe::runs).toList();
+        long failed = servers.stream()
+                .filter(server -> server.status() == Member.Status.FAILED)
+                .count();
+        if (!areAllServers(alive, failed) || !agent.leaderOrRefusal(PATIENCE).isRefusedWith(500)) {
+            return AgentCondition.WAITING;
+        }
+        // A cluster makes its own failed servers leave once they are replaced. Those of a lost one stay failed.
+        return failed >= alive.size() ? AgentCondition.SERVERS_REPLACED : AgentCondition.LOCKED_OUT;
     }
 
-    private boolean seesAllServers() {
-        List<Member> alive = agent.servers().toOptional().orElse(List.of()).stream()
-                .filter(ConditionProbe::runs)
-                .toList();
-        return !alive.isEmpty() && alive.stream().allMatch(server -> server.expectedServers() <= alive.size());
+    /// A server that only joined its cluster doesn't tell the size. If none does, any failed server may be missing.
+    private static boolean areAllServers(List<Member> alive, long failed) {
+        int size = alive.stream().mapToInt(Member::expectedServers).max().orElse(0);
+        return size > 0 ? alive.size() >= size : !alive.isEmpty() && failed == 0;
     }
 
     /// Gossip can keep a server as `leaving` that has come back after autopilot made it leave.

@@ -32,7 +32,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
             case WORKING -> true;
             case VOTE_UNKNOWN, SURVIVING -> condition.hasLasted(CONFIRMATION, now);
             case LOG_BEHIND, FOUNDING, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
-            case CUT_OFF -> false;
+            case CUT_OFF, SERVERS_REPLACED -> false;
         };
     }
 
@@ -47,7 +47,7 @@ public record TaskHealth(boolean admitted, Timed<AgentCondition> condition) {
 
     private boolean needsRestart(Instant now) {
         return switch (condition.state()) {
-            case LOCKED_OUT, HUNG -> condition.hasLasted(CONFIRMATION, now);
+            case LOCKED_OUT, SERVERS_REPLACED, HUNG -> condition.hasLasted(CONFIRMATION, now);
             case API_CLOSED -> condition.hasLasted(LONGEST_RESTART, now);
             case WORKING, LOG_BEHIND, FOUNDING, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
             case CUT_OFF -> false;

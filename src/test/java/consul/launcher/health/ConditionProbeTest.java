@@ -105,10 +105,25 @@ final class ConditionProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 500, LOCKED_OUT", "3, 200, WAITING", "3, 429, WAITING", "2, 500, WAITING", "0, 500, WAITING"})
-    void findsAClientLockedOutOnlyIfAllServersLiveAndRefuseIt(int alive, int status, AgentCondition expected) {
-        Map<String, String> tags = Map.of("role", "consul", "expect", "3");
-        agent.members = IntStream.range(0, 3)
+    @CsvSource(textBlock = """
+            # alive, failed, their tag expect, the answer to the client
+            3, 0, 3,  500, LOCKED_OUT
+            3, 0, 3,  200, WAITING
+            3, 0, 3,  429, WAITING
+            2, 1, 3,  500, WAITING
+            0, 3, 3,  500, WAITING
+            3, 2, 3,  500, LOCKED_OUT
+            3, 3, 3,  500, SERVERS_REPLACED
+            3, 3, 3,  200, WAITING
+            3, 0, '', 500, LOCKED_OUT
+            2, 3, '', 500, WAITING
+            3, 3, '', 500, WAITING
+            0, 0, '', 500, WAITING
+            """)
+    void findsAClientLockedOutOnlyIfAllServersLiveAndRefuseIt(
+            int alive, int failed, String expect, int status, AgentCondition expected) {
+        Map<String, String> tags = Map.of("role", "consul", "expect", expect);
+        agent.members = IntStream.range(0, alive + failed)
                 .mapToObj(i -> new Member(
                         "s" + i, "10.0.0.1", 8301, i < alive ? Member.Status.ALIVE : Member.Status.FAILED, tags))
                 .toList();

@@ -6,6 +6,8 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.context.AgentLocator;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.ConditionProbe;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.tls.TlsException;
@@ -60,12 +62,7 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             return;
         }
         if (leader.isEmpty()) {
-            report.problem(
-                    "leader",
-                    "the agent knows none",
-                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
-                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
-                            + " consul-launcher recovery status names the next step");
+            reportMissingLeader(agent);
             return;
         }
         Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
@@ -84,6 +81,25 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             checkAutopilot(agent, agents.getFirst());
             checkServices(agent, agents.getFirst());
         }
+    }
+
+    private void reportMissingLeader(ConsulClient agent) {
+        if (isRefusedByNewCluster(agent)) {
+            report.problem("leader", AgentCondition.SERVERS_REPLACED.text());
+            return;
+        }
+            report.problem(
+                    "leader",
+                    "the agent knows none",
+                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
+                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
+                            + " consul-launcher recovery status names the next step");
+    }
+
+    private boolean isRefusedByNewCluster(ConsulClient agent) {
+        var probe = new ConditionProbe(role, agent);
+        return role == AgentRole.CLIENT
+                && probe.find(/* isReady= */ false, /* admitted= */ true) == AgentCondition.SERVERS_REPLACED;
     }
 
     private void checkAutopilot(ConsulClient agent, List<String> arguments) {

@@ -87,7 +87,7 @@ public final class Ec2Exam {
         if (running > 0) {
             report.ok("tag", running + " running with " + tag);
         } else {
-            report.problem("tag", DiagnosedSearch.nobodyCarries(tag));
+            report.problem("tag", DiagnosedSearch.nobodyCarries(tag, instances));
         }
     }
 }

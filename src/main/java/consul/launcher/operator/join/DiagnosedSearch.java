@@ -1,5 +1,6 @@
 package consul.launcher.operator.join;
 
+import consul.launcher.log.Docs;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
@@ -18,8 +19,15 @@ public record DiagnosedSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis
 
     private static final String TOPIC = "search by tag";
 
+    /// Why a search has found no running instance.
+    ///
     /// @param tag as `KEY=VALUE`
-    public static Problem nobodyCarries(String tag) {
+    public static Problem nobodyCarries(String tag, Instances found) {
+        if (!found.all().isEmpty()) {
+            return new Problem(
+                    "all instances with " + tag + " are terminated or stopped, so no server runs",
+                    "start them, or wait for their replacements and see " + Docs.runbook("waiting"));
+        }
         return new Problem(
                 "no running instance carries " + tag,
                 "correct TAG_KEY and TAG_VALUE (upper and lower case count), or tag the instances: in the"
@@ -51,7 +59,7 @@ public record DiagnosedSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis
         String shown = tag.key() + "=" + tag.value();
         long running = found.all().stream().filter(DiagnosedSearch::isUp).count();
         if (running == 0) {
-            return new Diagnosis(TOPIC, "no instance", nobodyCarries(shown).line());
+            return new Diagnosis(TOPIC, "no instance", nobodyCarries(shown, found).line());
         }
         return new Diagnosis(TOPIC, "", "the search by tag works now: " + running + " running with " + shown);
     }
