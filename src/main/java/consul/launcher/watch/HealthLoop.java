@@ -48,6 +48,8 @@ final class HealthLoop {
     }
 
     private void run(HealthFile file, ReadinessPoll readiness) {
+        // Without the file a check looks at the agent itself, and knows less. The first look can take many seconds.
+        publish(file, agent.clock().instant());
         try {
             while (!stopped) {
                 attempt(file, readiness);
@@ -72,11 +74,17 @@ final class HealthLoop {
                 restartClient(now);
             }
             logChange(health.passes(now));
+            publish(file, now);
+        } catch (RuntimeException | Error e) {
+            failures.warn(ResourceLimits.explain(e, "a bug in checking the agent's health"));
+        }
+    }
+
+    private void publish(HealthFile file, Instant now) {
+        try {
             file.publish(health, now);
         } catch (IOException e) {
             failures.warn("can't update the health file, so health checks will ask the agent: " + e);
-        } catch (RuntimeException | Error e) {
-            failures.warn(ResourceLimits.explain(e, "a bug in checking the agent's health"));
         }
     }
 

@@ -8,6 +8,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -110,8 +111,10 @@ final class CutOffConsulIT {
     }
 
     private static void runTask(LocalCluster cluster) {
+        Path answer = cluster.agents().getFirst().data().resolve(".launcher-health");
+        Unchecked.delete(answer);
         LocalAgent task = start(cluster, ADDRESSES.getFirst());
-        LocalCluster.until(task::logTail, task::answers);
+        LocalCluster.until(task::logTail, () -> Files.exists(answer));
         System.out.println(LocalCluster.value(task::logTail, () -> verdict(cluster.ask(task, "health"))));
         task.kill();
     }
@@ -126,6 +129,7 @@ final class CutOffConsulIT {
 
     private static LocalAgent start(LocalCluster cluster, String address) {
         Map<String, String> variables = cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", ADDRESSES);
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
         variables.put("CONSUL_HTTP_ADDR", address + ":8500");
         String id = "i-0b80000000000000" + (ADDRESSES.indexOf(address) + 1);
         return cluster.start(LocalAgent.Spec.server(id, address), variables);
