@@ -107,7 +107,8 @@ final class StatusSurvey {
                 .forEach(answer -> answer.toOptional().ifPresent(answers::add));
         var clients =
                 new Clients(countClients(members, Member.Status.ALIVE), countClients(members, Member.Status.FAILED));
-        return new Members(ServerTable.of(members, answers), Optional.of(clients));
+        int size = settings.agent().bootstrapExpect().orElse(0);
+        return new Members(ServerTable.of(members, answers, size), Optional.of(clients));
     }
 
     private static long countClients(List<Member> members, Member.Status status) {

@@ -54,16 +54,18 @@ public record Member(String name, String address, int port, Status status, Map<S
         return isServer() && status == Status.ALIVE;
     }
 
-    /// A server's `-bootstrap-expect`; 0 if it has none.
+    /// A server's `-bootstrap-expect`; 0 if it has none, as one that could only join. Consul turns 1 into `bootstrap`.
     public int expectedServers() {
-        String count = tags.getOrDefault("expect", "");
+        String count = tags.getOrDefault("expect", tags.getOrDefault("bootstrap", ""));
         return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
-    /// How many fewer servers are alive than the living ones expect.
-    public static int missingServers(List<Member> members) {
+    /// How many fewer servers are alive than the cluster is to have.
+    ///
+    /// @param ownSize the size by this agent's own settings, or 0. The other servers may not tell one
+    public static int missingServers(List<Member> members, int ownSize) {
         List<Member> living = members.stream().filter(Member::isLiveServer).toList();
-        int expected = living.stream().mapToInt(Member::expectedServers).max().orElse(0);
+        int expected = living.stream().mapToInt(Member::expectedServers).reduce(ownSize, Math::max);
         return Math.max(0, expected - living.size());
     }
 

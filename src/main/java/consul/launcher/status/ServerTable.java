@@ -45,15 +45,17 @@ public record ServerTable(List<Row> rows) {
     }
 
     /// The voters are those of the best log's configuration. A server that has left is listed while it is one, or while
-    /// a server is missing: autopilot makes a failed server leave within seconds.
-    public static ServerTable of(List<Member> members, List<AgentReport> answers) {
+    /// a server is missing: without `min_quorum`, autopilot makes a failed server leave within seconds.
+    ///
+    /// @param size see [Member#missingServers]
+    public static ServerTable of(List<Member> members, List<AgentReport> answers, int size) {
         Optional<AgentReport> best =
                 answers.stream().filter(answer -> !answer.raft().isBlank()).min(AgentReport.BEST_LOG_FIRST);
         Map<String, RaftServer> unseenVoters = new TreeMap<>();
         best.ifPresent(log -> log.voters().forEach(voter -> unseenVoters.put(voter.id(), voter)));
         long longest = best.map(log -> log.raft().lastIndex()).orElse(0L);
 
-        boolean isOneMissing = Member.missingServers(members) > 0;
+        boolean isOneMissing = Member.missingServers(members, size) > 0;
         List<Row> rows = new ArrayList<>();
         for (Member server : members.stream().filter(Member::isServer).toList()) {
             boolean votes = unseenVoters.remove(server.id().orElse("")) != null;

@@ -75,7 +75,7 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             return;
         }
         report.ok("leader", leader);
-        servers.checkCount();
+        servers.checkCount(clusterSize());
         new ClusterExam(agent, report).run(role, settings);
         if (agents.size() == 1) {
             checkAutopilot(agent, agents.getFirst());

@@ -13,9 +13,11 @@ import java.util.Optional;
 record ServersExam(List<Member> servers, DoctorReport report) {
 
     /// Reports that fewer servers live than the cluster expects.
-    void checkCount() {
+    ///
+    /// @param size see [Member#missingServers]
+    void checkCount(int size) {
         int alive = living().size();
-        int missing = Member.missingServers(servers);
+        int missing = Member.missingServers(servers, size);
         if (missing > 0) {
             report.problem(
                     "servers",
