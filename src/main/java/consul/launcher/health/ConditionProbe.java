@@ -64,13 +64,14 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
         return isCutOff ? AgentCondition.LOCKED_OUT : AgentCondition.WAITING;
     }
 
+    private AgentCondition ofUnreadyClient(boolean admitted) {
+        return admitted ? ofClientWithoutLeader() : AgentCondition.WAITING;
+    }
+
     /// A client may not reach the servers' HTTP API, so it can't ask them for their leader. But a server without a
     /// leader still tells its clients so. Where all that a cluster expects are alive and none answers, they refuse
     /// this client.
-    private AgentCondition ofUnreadyClient(boolean admitted) {
-        if (!admitted) {
-            return AgentCondition.WAITING;
-        }
+    public AgentCondition ofClientWithoutLeader() {
         List<Member> servers = agent.servers().toOptional().orElse(List.of());
         List<Member> alive = servers.stream().filter(ConditionProbe::runs).toList();
         long failed = servers.stream()

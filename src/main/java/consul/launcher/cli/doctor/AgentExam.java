@@ -45,6 +45,9 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
         ApiAnswer<String> answer = agent.leader();
+        if (answer.toOptional().orElse("").isEmpty() && reportRefusedClient(agent)) {
+            return;
+        }
         if (!(answer instanceof ApiAnswer.Ok(String leader))) {
             report.problem(
                     "agent",
@@ -62,7 +65,12 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             return;
         }
         if (leader.isEmpty()) {
-            reportMissingLeader(agent);
+            report.problem(
+                    "leader",
+                    "the agent knows none",
+                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
+                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
+                            + " consul-launcher recovery status names the next step");
             return;
         }
         Optional<String> outOfReach = Readiness.problemReaching(agent, leader);
@@ -83,23 +91,23 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
         }
     }
 
-    private void reportMissingLeader(ConsulClient agent) {
-        if (isRefusedByNewCluster(agent)) {
-            report.problem("leader", AgentCondition.SERVERS_REPLACED.text());
-            return;
+    /// A client that its servers refuse tries them for 7 s, and so seems to hang.
+    ///
+    /// @return whether this is such a client
+    private boolean reportRefusedClient(ConsulClient agent) {
+        if (role != AgentRole.CLIENT) {
+            return false;
         }
-            report.problem(
-                    "leader",
-                    "the agent knows none",
-                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
-                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
-                            + " consul-launcher recovery status names the next step");
-    }
-
-    private boolean isRefusedByNewCluster(ConsulClient agent) {
-        var probe = new ConditionProbe(role, agent);
-        return role == AgentRole.CLIENT
-                && probe.find(/* isReady= */ false, /* admitted= */ true) == AgentCondition.SERVERS_REPLACED;
+        AgentCondition condition = new ConditionProbe(role, agent).ofClientWithoutLeader();
+        if (condition == AgentCondition.WAITING) {
+            return false;
+        }
+        report.ok("agent", "answers at " + agent.address());
+        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
+        if (!servers.checkCertificates(Instant.now())) {
+            report.problem("leader", condition.text());
+        }
+        return true;
     }
 
     private void checkAutopilot(ConsulClient agent, List<String> arguments) {
