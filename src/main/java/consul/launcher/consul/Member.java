@@ -60,13 +60,13 @@ public record Member(String name, String address, int port, Status status, Map<S
         return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
-    /// How many fewer servers are alive than the cluster is to have.
+    /// How many fewer servers are alive than the cluster is to have; 0 if the members show no server, as when ACLs hide them.
     ///
     /// @param ownSize the size by this agent's own settings, or 0. The other servers may not tell one
     public static int missingServers(List<Member> members, int ownSize) {
         List<Member> living = members.stream().filter(Member::isLiveServer).toList();
         int expected = living.stream().mapToInt(Member::expectedServers).reduce(ownSize, Math::max);
-        return Math.max(0, expected - living.size());
+        return living.isEmpty() ? 0 : Math.max(0, expected - living.size());
     }
 
     /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.
