@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /// @param explicit Consul's own arguments and configuration, which beat the variables
 public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit) {
 
+    /// A smaller cluster survives no loss, and autopilot removes none of its voters.
+    public static final int SMALLEST_REDUNDANT_CLUSTER = 3;
+
     /// Empty where Consul will print its help and end.
     public Optional<AgentRole> role() {
         if (explicit.arguments().asksForHelp()) {
@@ -53,11 +56,14 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
         return isServer() || (!roleIsSet && !explicit.isComplete());
     }
 
+    /// How many servers the cluster is to have; 0 if that isn't known.
+    public int clusterSize() {
+        return explicit.expectedServers().or(variables::bootstrapExpect).orElse(0);
+    }
+
     /// Whether Consul bootstraps a cluster once `-bootstrap-expect` servers have joined.
     public boolean expectsServers() {
-        Optional<Integer> servers =
-                explicit.has(ConsulOption.BOOTSTRAP_EXPECT) ? explicit.expectedServers() : variables.bootstrapExpect();
-        return isServer() && explicit.bootstrap().isEmpty() && servers.orElse(0) > 0;
+        return isServer() && explicit.bootstrap().isEmpty() && clusterSize() > 0;
     }
 
     /// Whether the agent is told of others to join.

@@ -20,11 +20,19 @@ public enum AgentCondition {
     /// The server has raft state, and too few of its voters are left for a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),
 
+    /// The server has raft state and reaches too few voters, but they may have a leader without it.
+    CUT_OFF("this server can't reach the other voters, though EC2 says that their instances run: check the security"
+            + " group, and the ports 8300, 8301 and 8500"),
+
     /// It isn't ready, and nothing shows that the fault is its own.
     WAITING("the agent isn't ready: see 'consul-launcher ready'"),
 
     LOCKED_OUT("the agent is locked out of its cluster: check its certificate, its gossip key and the ports"
             + " 8300 and 8301"),
+
+    /// A client is locked out, and all servers were lost: the new cluster has a certificate authority of its own.
+    SERVERS_REPLACED("all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
+            + " is restored: see \"Waiting\" in the runbook"),
 
     /// As while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API takes no connection"),

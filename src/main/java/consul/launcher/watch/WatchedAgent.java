@@ -4,6 +4,7 @@ import consul.launcher.consul.ConsulClient;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
 import consul.launcher.dispatch.Operators;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
@@ -11,6 +12,7 @@ import consul.launcher.status.StatusLine;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// What the watch of a supervised agent works with.
 ///
@@ -20,6 +22,7 @@ import java.util.Set;
 /// @param statusLine empty where none is wanted
 /// @param defersBootstrap whether the server was started so that it only joins
 /// @param awaitsRestore whether the server is new, and its cluster may get the state of a lost one
+/// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
 public record WatchedAgent(
         AgentProfile profile,
         Set<Feature> features,
@@ -30,6 +33,7 @@ public record WatchedAgent(
         Optional<StatusLine> statusLine,
         boolean defersBootstrap,
         boolean awaitsRestore,
+        Supplier<ServerSearch> serverSearch,
         ConsulPause pause,
         Operators operators,
         InstantSource clock) {}

@@ -8,6 +8,7 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
@@ -154,6 +155,7 @@ abstract class WithWatch {
                 Optional.empty(),
                 /* defersBootstrap= */ false,
                 awaitsRestore,
+                () -> new ServerSearch(List.of(), List.of()),
                 new ConsulPause(control, files, () -> now, log.log()),
                 operators,
                 () -> now);

@@ -7,6 +7,8 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.context.AgentLocator;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.ConditionProbe;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.tls.TlsException;
@@ -46,6 +48,9 @@ public record AgentExam(Settings settings, AgentRole role, DescribeInstancesResu
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
         ApiAnswer<String> answer = agent.leader();
+        if (answer.toOptional().orElse("").isEmpty() && reportRefusedClient(agent)) {
+            return;
+        }
         if (!(answer instanceof ApiAnswer.Ok(String leader))) {
             report.problem(
                     "agent",
@@ -81,11 +86,42 @@ public record AgentExam(Settings settings, AgentRole role, DescribeInstancesResu
             return;
         }
         report.ok("leader", leader);
-        servers.checkCount();
+        servers.checkCount(clusterSize());
         new ClusterExam(agent, tagged, report).run(role, settings);
         if (agents.size() == 1) {
+            checkAutopilot(agent, agents.getFirst());
             checkServices(agent, agents.getFirst());
         }
+    }
+
+    /// A client that its servers refuse tries them for 7 s, and so seems to hang.
+    ///
+    /// @return whether this is such a client
+    private boolean reportRefusedClient(ConsulClient agent) {
+        if (role != AgentRole.CLIENT) {
+            return false;
+        }
+        AgentCondition condition = new ConditionProbe(role, agent).ofClientWithoutLeader();
+        if (condition == AgentCondition.WAITING) {
+            return false;
+        }
+        report.ok("agent", "answers at " + agent.address());
+        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
+        if (!servers.checkCertificates(Instant.now())) {
+            report.problem("leader", condition.text());
+        }
+        return true;
+    }
+
+    private void checkAutopilot(ConsulClient agent, List<String> arguments) {
+        if (role == AgentRole.SERVER && clusterSize() > 0) {
+            new AutopilotExam(agent, report).run(clusterSize(), ExplicitSettings.of(arguments));
+        }
+    }
+
+    /// 0 if it isn't known.
+    private int clusterSize() {
+        return settings.agent().bootstrapExpect().orElse(0);
     }
 
     private void checkServices(ConsulClient agent, List<String> arguments) {
