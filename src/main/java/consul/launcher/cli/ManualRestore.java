@@ -5,6 +5,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
+import consul.launcher.operator.snapshot.PreparedSnapshot;
 import consul.launcher.operator.snapshot.SnapshotArchive;
 import consul.launcher.operator.snapshot.SnapshotException;
 import consul.launcher.operator.snapshot.SnapshotSaver;
@@ -16,20 +17,35 @@ import java.util.List;
 /// The work of `snapshot restore`.
 record ManualRestore(LauncherContext context, SnapshotAccess access) {
 
-    void run(String name, Confirmation confirmation) throws SnapshotException {
+    /// What is sent to Consul.
+    enum Content {
+        PREPARED,
+        AS_STORED
+    }
+
+    void run(String name, Confirmation confirmation, Content content) throws SnapshotException {
         ConsulClient agent = access.agent();
         String datacenter = SnapshotSaver.value(agent.self(), "who it is").datacenter();
         StoredSnapshot snapshot = choose(name, datacenter);
-        try (SnapshotAccess.LocalCopy copy = access.newLocalCopy()) {
+        try (SnapshotAccess.LocalCopy copy = access.newLocalCopy();
+                SnapshotAccess.LocalCopy changed = access.newLocalCopy()) {
             SnapshotArchive archive = access.fetch(snapshot, copy);
             context.print(
                     SnapshotText.details(snapshot, archive, context.clock().instant()));
             context.print("\nIt replaces the whole state of datacenter " + datacenter + ", by the agent at "
                     + agent.address() + ". What was written since is lost.\n");
+            if (content == Content.PREPARED) {
+                context.print("Every session ends, and with it every lock.\n");
+            }
             if (confirmation == Confirmation.ASK) {
                 confirm(datacenter);
             }
-            upload(agent, copy.file());
+            PreparedSnapshot prepared = switch (content) {
+                case PREPARED -> prepare(snapshot, copy.file(), changed.file());
+                case AS_STORED -> PreparedSnapshot.asItIs(copy.file());
+            };
+            upload(agent, prepared.file());
+            context.print(prepared.changes() + "\n");
         }
         context.print("restored " + snapshot.name() + "\n");
     }
@@ -48,6 +64,11 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             throw new LaunchException(
                     LaunchException.FAILED, "nothing was changed: type the datacenter's name, or confirm with --yes");
         }
+    }
+
+    private PreparedSnapshot prepare(StoredSnapshot snapshot, Path verified, Path copy) throws SnapshotException {
+        return PreparedSnapshot.of(
+                snapshot.name(), verified, copy, context.clock().instant(), context.log());
     }
 
     private void upload(ConsulClient agent, Path file) throws SnapshotException {

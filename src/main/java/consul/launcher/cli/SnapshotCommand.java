@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "snapshot",
         customSynopsis = "consul-launcher snapshot save, list [--json], inspect [--json] [NAME|latest],"
-                + " or restore [--yes] [NAME|latest]",
+                + " or restore [--yes] [--as-is] [NAME|latest]",
         description = "Save, list, inspect and restore the snapshots at CONSUL_SNAPSHOT_URL.")
 final class SnapshotCommand {
 
@@ -85,18 +85,24 @@ final class SnapshotCommand {
 
     @Command(
             name = "restore",
-            customSynopsis = "consul-launcher snapshot restore [--yes] [NAME|latest]",
-            description = "Replace the datacenter's whole state by a snapshot. Later writes are lost.")
+            customSynopsis = "consul-launcher snapshot restore [--yes] [--as-is] [NAME|latest]",
+            description =
+                    "Replace the datacenter's whole state by a snapshot. Later writes are lost, and sessions end.")
     void restore(
             @Option(
                             names = {"--yes", "-yes"},
                             description = "Don't ask for confirmation.")
                     boolean yes,
+            @Option(
+                            names = {"--as-is", "-as-is"},
+                            description = "Keep the snapshot's sessions and raft index.")
+                    boolean asIs,
             @Mixin Selection selection)
             throws IOException {
         ForeignSnapshot.refuse(selection.name, "restore", context.settings().snapshot());
         Confirmation confirmation = yes ? Confirmation.GIVEN : Confirmation.ASK;
-        new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation);
+        ManualRestore.Content content = asIs ? ManualRestore.Content.AS_STORED : ManualRestore.Content.PREPARED;
+        new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation, content);
     }
 
     /// One round of the schedule, as the leader's operator does it.

@@ -113,6 +113,7 @@ record LostClusterRestore(
         if (!isAutomatic()) {
             return Result.pending(advice(download.get()));
         }
+        PreparedSnapshot prepared = prepare(download.get(), attempt);
 
         // Decide again: the download took time, and another cluster may have written its claim.
         sleepUntil(claimsComplete);
@@ -124,7 +125,7 @@ record LostClusterRestore(
         if (facts.mayOverwrite()) {
             saveNewState(attempt);
         }
-        return restore(download.get(), attempt.blankId());
+        return restore(download.get(), prepared, attempt.blankId());
     }
 
     private RestoreFacts gatherFacts(Attempt attempt) throws IOException {
@@ -170,6 +171,11 @@ record LostClusterRestore(
         }
     }
 
+    private PreparedSnapshot prepare(Download download, Attempt attempt) throws IOException {
+        Path copy = attempt.scratch().newFile();
+        return PreparedSnapshot.of(download.name(), download.file(), copy, clock.instant(), log);
+    }
+
     /// Each attempt of a cluster writes the same file. The id is hashed for its name, since anybody may write that key.
     private void saveNewState(Attempt attempt) throws IOException {
         UUID hash = UUID.nameUUIDFromBytes(attempt.blankId().getBytes(StandardCharsets.UTF_8));
@@ -183,11 +189,12 @@ record LostClusterRestore(
         cluster.audit(text);
     }
 
-    private Result restore(Download download, String blankId) throws IOException {
+    private Result restore(Download download, PreparedSnapshot prepared, String blankId) throws IOException {
         String announcement = "restoring " + describe(download);
         log.warn(announcement);
         cluster.audit(announcement);
-        cluster.restore(download.file());
+        cluster.restore(prepared.file());
+        log.info(prepared.changes());
         // A snapshot brings its cluster's id, unless another tool took it.
         Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);
         cluster.settle(owner.map(ClusterMarker::id).orElse(blankId));

@@ -4,24 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.files.FileErrors;
 import consul.launcher.json.Json;
 import consul.launcher.json.JsonException;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import okio.Buffer;
 import okio.BufferedSource;
-import okio.ByteString;
-import okio.ForwardingSource;
 import okio.GzipSource;
 import okio.HashingSource;
 import okio.Okio;
-import okio.Source;
 
 /// What Consul's snapshot archive holds, once its checksums are verified. The archive is a compressed tar file with
 /// `meta.json`, `state.bin` and `SHA256SUMS`; it is read once, through small buffers.
@@ -34,15 +30,11 @@ import okio.Source;
 public record SnapshotArchive(
         String id, long index, long term, long version, long size, Map<String, Long> entries, String sha256) {
 
-    private static final int BLOCK = 512;
+    static final String META = "meta.json";
+    static final String STATE = "state.bin";
+    static final String SUMS = "SHA256SUMS";
+
     private static final int LARGEST_TEXT = 1 << 20;
-
-    /// Consul writes three, and a tar program may add a header to each.
-    private static final int MOST_FILES = 16;
-
-    private static final String META = "meta.json";
-    private static final String STATE = "state.bin";
-    private static final String SUMS = "SHA256SUMS";
 
     public static SnapshotArchive read(Path file) throws SnapshotException {
         try (HashingSource archive = HashingSource.sha256(Okio.source(file));
@@ -80,32 +72,29 @@ public record SnapshotArchive(
     }
 
     private static Contents readFiles(BufferedSource tar) throws IOException {
-        Map<String, String> checksums = new HashMap<>();
-        Map<String, String> texts = new HashMap<>();
-        Map<String, Long> entries = Map.of();
-        ByteString header = tar.readByteString(BLOCK);
-        // An empty block ends a tar file.
-        for (int files = 1; header.getByte(0) != 0; files++) {
-            if (files > MOST_FILES) {
-                throw new IOException("it has more than " + MOST_FILES + " files");
-            }
-            // A header has the name in its first 100 bytes, and the size as 12 octal digits at offset 124.
-            String name = field(header, 0, 100);
-            long size = octal(field(header, 124, 12));
-            HashingSource hashed = HashingSource.sha256(new Section(tar, size));
+        Contents contents = new Contents(new HashMap<>(), new HashMap<>(), new LinkedHashMap<>());
+        Tar.forEachFile(tar, (name, file) -> {
+            HashingSource hashed = HashingSource.sha256(file);
             BufferedSource content = Okio.buffer(hashed);
             if (name.equals(STATE)) {
-                entries = StateReader.count(content.inputStream());
+                contents.entries().putAll(StateReader.count(content));
             } else if (name.equals(META) || name.equals(SUMS)) {
-                texts.put(name, new String(content.inputStream().readNBytes(LARGEST_TEXT), StandardCharsets.UTF_8));
+                contents.texts().put(name, text(content));
             }
             content.readAll(Okio.blackhole());
-            checksums.put(name, hashed.hash().hex());
-            int padding = Math.floorMod(-size, BLOCK);
-            tar.skip(padding);
-            header = tar.readByteString(BLOCK);
-        }
-        return new Contents(checksums, texts, entries);
+            contents.checksums().put(name, hashed.hash().hex());
+        });
+        return contents;
+    }
+
+    /// Reads `meta.json` or `SHA256SUMS`.
+    static String text(BufferedSource content) throws IOException {
+        return new String(content.inputStream().readNBytes(LARGEST_TEXT), StandardCharsets.UTF_8);
+    }
+
+    /// A line of `SHA256SUMS`.
+    static String sumLine(String checksum, String file) {
+        return checksum + "  " + file;
     }
 
     private static SnapshotException damaged(Path file, String why) {
@@ -119,47 +108,10 @@ public record SnapshotArchive(
                 new HashSet<>(contents.text(SUMS).lines().distinct().limit(3).toList());
         Set<String> expected = new HashSet<>();
         for (String name : List.of(META, STATE)) {
-            expected.add(contents.checksums().getOrDefault(name, "missing") + "  " + name);
+            expected.add(sumLine(contents.checksums().getOrDefault(name, "missing"), name));
         }
         if (!listed.equals(expected)) {
             throw damaged(file, "its files don't match the checksums in " + SUMS);
-        }
-    }
-
-    private static long octal(String field) throws IOException {
-        if (!field.matches("[0-7]+")) {
-            throw new IOException("it is no valid tar file");
-        }
-        return Long.parseLong(field, 8);
-    }
-
-    private static String field(ByteString header, int from, int length) {
-        String field = header.substring(from, from + length).string(StandardCharsets.ISO_8859_1);
-        int end = field.indexOf('\0');
-        return (end < 0 ? field : field.substring(0, end)).strip();
-    }
-
-    /// A source that ends after the next `size` bytes of another.
-    private static final class Section extends ForwardingSource {
-
-        private long left;
-
-        Section(Source whole, long size) {
-            super(whole);
-            this.left = size;
-        }
-
-        @Override
-        public long read(Buffer sink, long bytes) throws IOException {
-            if (left == 0) {
-                return -1;
-            }
-            long read = super.read(sink, Math.min(bytes, left));
-            if (read < 0) {
-                throw new EOFException("it ends in the middle");
-            }
-            left -= read;
-            return read;
         }
     }
 }

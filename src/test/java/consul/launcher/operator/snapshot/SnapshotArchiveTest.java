@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.SnapshotFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import okio.Buffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,7 +120,7 @@ final class SnapshotArchiveTest {
     void skipsEveryKindOfValue(String value) throws IOException {
         byte[] state = HexFormat.of().parseHex("80" + "02" + "92" + value + value + "03" + value);
 
-        assertEquals(Map.of("KVS", 1L, "Session", 1L), StateReader.count(new ByteArrayInputStream(state)));
+        assertEquals(Map.of("KVS", 1L, "Session", 1L), StateReader.count(new Buffer().write(state)));
     }
 
     private SnapshotException failure() {

@@ -1,0 +1,44 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.files.FileErrors;
+import consul.launcher.log.Log;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/// What a restore sends to Consul: a copy of a snapshot without its sessions, and with the [RestoreIndex]. The snapshot
+/// itself would bring back locks that have ended, and make blocking queries wait for an index that has gone back.
+///
+/// @param changes how it differs from the stored snapshot, for people
+public record PreparedSnapshot(Path file, String changes) {
+
+    /// A snapshot whose format isn't understood stays as it is, with a warning.
+    ///
+    /// @param verified the snapshot's file, which isn't changed
+    /// @param copy a temporary file
+    public static PreparedSnapshot of(SnapshotName name, Path verified, Path copy, Instant now, Log log)
+            throws SnapshotException {
+        long index = RestoreIndex.of(name, now);
+        try {
+            SessionFilter.Ended ended = new SnapshotRewriter(index).copy(verified, copy);
+            return new PreparedSnapshot(copy, describe(ended, index));
+        } catch (UnknownFormatException e) {
+            log.warn("the format of snapshot " + name + " isn't understood (" + e.getMessage() + "), so it is restored"
+                    + " as it is: locks that have ended may come back, and the raft index may go back");
+            return asItIs(verified);
+        } catch (IOException e) {
+            throw new SnapshotException("can't write the snapshot's copy without sessions to " + copy + " ("
+                    + FileErrors.describe(e) + "): set TMPDIR to a directory with room for the uncompressed state");
+        }
+    }
+
+    public static PreparedSnapshot asItIs(Path verified) {
+        return new PreparedSnapshot(verified, "the snapshot's sessions and raft index were kept");
+    }
+
+    private static String describe(SessionFilter.Ended ended, long index) {
+        return "sessions ended: " + ended.sessions() + " (keys released: " + ended.releasedKeys() + ", keys deleted: "
+                + ended.deletedKeys() + ", prepared queries deleted: " + ended.deletedQueries()
+                + "); the raft index goes on above " + index;
+    }
+}
