@@ -168,6 +168,12 @@ public final class ConsulClient {
         return enabled instanceof Ok(JsonNode value) && value.isBoolean() && !value.booleanValue();
     }
 
+    /// Whether the agent says that it has `dns_config.use_cache`.
+    public boolean cachesDns() {
+        ApiAnswer<JsonNode> enabled = transport.json(SELF, json -> json.at("/DebugConfig/DNSUseCache"));
+        return enabled instanceof Ok(JsonNode value) && value.booleanValue();
+    }
+
     /// Which of these rules the token lacks; none where ACLs are off. A token that Consul doesn't know is `Denied`.
     /// Uses the endpoint of Consul's own UI, which checks rules without any effect and logs no lacking one.
     ///

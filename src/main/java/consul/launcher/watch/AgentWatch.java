@@ -82,7 +82,9 @@ public final class AgentWatch implements SupervisorListener {
 
     private void watch(Runnable whenInstanceEnds, AgentControl control) {
         try {
-            PollLoop opened = new PollLoop(opener.apply(control), readyFile, whenInstanceEnds, leave, log);
+            WatchedAgent agent = opener.apply(control);
+            var lastSnapshot = new LastSnapshot(agent, stopTimeout.dividedBy(2), sleeper, log);
+            PollLoop opened = new PollLoop(agent, readyFile, whenInstanceEnds, leave, lastSnapshot, log);
             loop = opened;
             if (!stopped) {
                 opened.run(sleeper, threads);
@@ -155,6 +157,7 @@ public final class AgentWatch implements SupervisorListener {
         if (current == null || !current.agent().profile().isServer()) {
             return;
         }
+        current.saveBeforeStop();
         try {
             new LeadershipTransfer(current.agent().client(), log).run(threads, transferLimit);
         } catch (InterruptedException e) {

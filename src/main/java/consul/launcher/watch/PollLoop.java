@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
@@ -14,6 +15,7 @@ import consul.launcher.log.ResourceLimits;
 import consul.launcher.protocol.Duty;
 import consul.launcher.time.Sleeper;
 import java.time.Duration;
+import java.time.Instant;
 
 /// The regular poll of a supervised agent. Each step owns its state. A failure is one log line, and the next poll is
 /// the retry.
@@ -30,7 +32,9 @@ final class PollLoop {
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(1);
 
     private final WatchedAgent agent;
+    private final Runnable whenInstanceEnds;
     private final LeaveProcedure leave;
+    private final LastSnapshot lastSnapshot;
     private final Log failures;
 
     private final StatusProbe probe;
@@ -41,22 +45,33 @@ final class PollLoop {
     private final AgentAccessPoll access;
     private final SnapshotService snapshotService;
     private final TokenPoll tokens;
+    private final DnsCachePoll dnsCache;
     private final HealthTracker tracker;
 
     private volatile boolean stopped;
+    private boolean hasTakenLastSnapshot;
 
-    PollLoop(WatchedAgent agent, ReadyFile readyFile, Runnable whenInstanceEnds, LeaveProcedure leave, Log log) {
+    PollLoop(
+            WatchedAgent agent,
+            ReadyFile readyFile,
+            Runnable whenInstanceEnds,
+            LeaveProcedure leave,
+            LastSnapshot lastSnapshot,
+            Log log) {
         ConsulClient client = agent.client();
         this.agent = agent;
+        this.whenInstanceEnds = whenInstanceEnds;
         this.leave = leave;
+        this.lastSnapshot = lastSnapshot;
         this.failures = log.withoutRepetitions();
         this.probe = new StatusProbe(agent.profile(), client, log);
         this.readiness = new ReadinessPoll(agent, readyFile, log);
         this.healthLoop = new HealthLoop(agent, log);
-        this.termination = new TerminationPoll(agent, whenInstanceEnds, log);
+        this.termination = new TerminationPoll(agent, this::endWithInstance, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessPoll(agent.features(), client, log);
         this.tokens = new TokenPoll(client, log);
+        this.dnsCache = new DnsCachePoll(client, agent.pause(), log);
         this.snapshotService = new SnapshotService(client);
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
@@ -133,6 +148,9 @@ final class PollLoop {
         AgentStatus status = readiness.isReady() ? probe.statusOfReadyAgent() : probe.statusOfUnreadyAgent();
         track(status);
         readiness.poll(status, tracker.isLogBehind());
+        if (agent.profile().role() == AgentRole.CLIENT) {
+            dnsCache.poll(readiness.isReady());
+        }
     }
 
     private void track(AgentStatus status) {
@@ -156,6 +174,28 @@ final class PollLoop {
         if (!stopped) {
             agent.operators().update(new WakeRule(agent.profile(), health).needs(), health);
         }
+    }
+
+    /// The snapshot comes first: the server may leave, and its instance may end without a stop.
+    private void endWithInstance() {
+        if (!hasTakenLastSnapshot && lastSnapshot.isConfigured() && lastSnapshot.isOnlyVoter()) {
+            hasTakenLastSnapshot = true;
+            takeLastSnapshot(agent.clock().instant());
+        }
+        whenInstanceEnds.run();
+    }
+
+    /// For the stop. Applications have gone on writing since the termination notice.
+    void saveBeforeStop() {
+        Instant began = agent.clock().instant();
+        if (lastSnapshot.isConfigured() && askWhetherTerminating() && lastSnapshot.isOnlyVoter()) {
+            takeLastSnapshot(began);
+        }
+    }
+
+    /// Synchronized with [#dispatch], which would withdraw the need.
+    private synchronized void takeLastSnapshot(Instant since) {
+        lastSnapshot.take(termination.instance(), since);
     }
 
     private Duration interval() {

@@ -44,7 +44,13 @@ public record SnapshotRound(
         }
     }
 
-    SnapshotReport run() throws IOException, InterruptedException {
+    enum Occasion {
+        SCHEDULE,
+        /// The only voter's instance is being terminated, so a snapshot is taken even if none is due.
+        TERMINATION
+    }
+
+    SnapshotReport run(Occasion occasion) throws IOException, InterruptedException {
         AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
         NewCluster cluster = new ConsulNewCluster(agent, files, observer.instanceId(), observer.clock());
         LostClusterRestore.Result restore = settle(cluster, self);
@@ -58,6 +64,9 @@ public record SnapshotRound(
         String datacenter = self.node().datacenter();
         List<StoredSnapshot> stored = store.list();
         ownership().take();
+        if (occasion == Occasion.TERMINATION) {
+            return save(stored, datacenter);
+        }
         Optional<SnapshotName> current = SnapshotPolicy.current(stored, datacenter, clock.instant(), interval());
         return current.isPresent() ? publish(current.get()) : save(stored, datacenter);
     }

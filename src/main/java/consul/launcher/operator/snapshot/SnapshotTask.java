@@ -7,8 +7,10 @@ import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
 import consul.launcher.operator.cluster.Observer;
+import consul.launcher.operator.snapshot.SnapshotRound.Occasion;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
+import consul.launcher.protocol.Need;
 import consul.launcher.protocol.Next;
 import consul.launcher.settings.Settings;
 import consul.launcher.time.Durations;
@@ -60,20 +62,24 @@ public final class SnapshotTask implements Task {
 
     @Override
     public Next run(Step step) {
+        return step.need().cause() == Need.Cause.TERMINATING ? takeLast(step) : followSchedule(step);
+    }
+
+    private Next takeLast(Step step) {
+        SnapshotReport report = runRound(Occasion.TERMINATION).report();
+        publish(report, step);
+        return report.next().isPresent() ? new Next.Done() : new Next.Retry();
+    }
+
+    private Next followSchedule(Step step) {
         boolean isUnsettled = new StateClient(agent).lacksClusterId();
         if (isUnsettled && isAdviceCurrent(step)) {
             return new Next.After(RESTORE_LOOK);
         }
         step.remember(ADVISED_UNTIL, 0);
-        Outcome outcome = runRound();
+        Outcome outcome = runRound(Occasion.SCHEDULE);
         SnapshotReport report = outcome.report();
-        save(report);
-        if (report.trouble().isEmpty()) {
-            step.forgetLogged();
-            step.remember(FAILED_SAVES, 0);
-        } else {
-            step.warn(report.trouble(), report.trouble());
-        }
+        publish(report, step);
 
         if (outcome.isFailedSave()) {
             return afterFailedSave(step);
@@ -90,6 +96,16 @@ public final class SnapshotTask implements Task {
         return new Next.After(pause);
     }
 
+    private void publish(SnapshotReport report, Step step) {
+        save(report);
+        if (report.trouble().isEmpty()) {
+            step.forgetLogged();
+            step.remember(FAILED_SAVES, 0);
+        } else {
+            step.warn(report.trouble(), report.trouble());
+        }
+    }
+
     /// Each advice downloads a snapshot, so in between only the cluster's id is looked for.
     private boolean isAdviceCurrent(Step step) {
         long until = step.recall(ADVISED_UNTIL, Long.class).orElse(0L);
@@ -98,7 +114,7 @@ public final class SnapshotTask implements Task {
 
     /// Runs one round without a launcher, and returns whether its outcome could be saved.
     public boolean runOnce() {
-        return save(runRound().report());
+        return save(runRound(Occasion.SCHEDULE).report());
     }
 
     /// Each attempt costs the leader a snapshot, so the pauses grow beyond those of a [Next.Retry].
@@ -110,13 +126,14 @@ public final class SnapshotTask implements Task {
         return new Next.After(Durations.backoff(FIRST_PAUSE, longest, failures));
     }
 
-    private Outcome runRound() {
+    private Outcome runRound(Occasion occasion) {
         try {
             ScratchDirectory.deleteAbandoned(settings.environment());
             if (store == null) {
                 store = SnapshotStore.open(settings);
             }
-            SnapshotReport report = new SnapshotRound(settings, agent, observer, store, files, clock, log).run();
+            SnapshotReport report =
+                    new SnapshotRound(settings, agent, observer, store, files, clock, log).run(occasion);
             return new Outcome(report, false);
         } catch (IOException e) {
             return new Outcome(showFailure(String.valueOf(e.getMessage())), e instanceof SnapshotRound.FailedSave);

@@ -1,0 +1,98 @@
+package consul.launcher.watch;
+
+import static consul.launcher.testkit.MockServers.reply;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import consul.launcher.consul.RaftServer;
+import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.process.AgentControl;
+import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.RecordedLog;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DnsCachePollTest {
+
+    @AutoClose
+    private final FakeAgent agent = new FakeAgent("1", 1);
+
+    private final List<String> actions = new ArrayList<>();
+
+    private DnsCachePoll poll;
+
+    @BeforeEach
+    void beReadyWithThreeServers(@TempDir Path directory) {
+        AgentControl control = new AgentControl() {
+            @Override
+            public void pause() {
+                actions.add("stop");
+            }
+
+            @Override
+            public void resume() {
+                actions.add("start");
+            }
+        };
+        RecordedLog log = new RecordedLog();
+        poll = new DnsCachePoll(
+                agent.open(), new ConsulPause(control, new RecoveryFiles(directory), log.log()), log.log());
+        setCache(true);
+        pollWithServers(1, 2, 3);
+    }
+
+    @Test
+    void restartsOnceAfterAnOutageThatReplacedAllServers() {
+        poll.poll(false);
+        pollWithServers(4, 5, 6);
+        poll.poll(false);
+        pollWithServers(4, 5, 6);
+
+        assertEquals(List.of("stop", "start"), actions);
+    }
+
+    @Test
+    void doesNotRestartAfterARecovery() {
+        poll.poll(false);
+        pollWithServers(3, 4, 5);
+
+        assertEquals(List.of(), actions);
+    }
+
+    @Test
+    void doesNotRestartAfterAnElectionAmongServersThatWereReplacedInTurn() {
+        for (int i = 0; i < 12; i++) {
+            pollWithServers(4, 5, 6);
+        }
+        poll.poll(false);
+        pollWithServers(4, 5, 6);
+
+        assertEquals(List.of(), actions);
+    }
+
+    @Test
+    void doesNotRestartAClientWithoutACache() {
+        setCache(false);
+        poll.poll(false);
+        pollWithServers(4, 5, 6);
+
+        assertEquals(List.of(), actions);
+    }
+
+    private void setCache(boolean isOn) {
+        agent.next.put("/v1/agent/self", reply(200, "{\"DebugConfig\": {\"DNSUseCache\": " + isOn + "}}"));
+    }
+
+    private void pollWithServers(int... numbers) {
+        agent.configuration = IntStream.of(numbers)
+                .mapToObj(number -> new RaftServer("id-" + number, "10.0.0." + number + ":8300", true))
+                .toList();
+        poll.poll(true);
+    }
+}
