@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import java.time.InstantSource;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -39,10 +40,15 @@ final class DnsCachePollTest {
             public void resume() {
                 actions.add("start");
             }
+
+            @Override
+            public void resumeWithout(String word) {
+                throw new AssertionError("a client bootstraps nothing");
+            }
         };
         RecordedLog log = new RecordedLog();
         poll = new DnsCachePoll(
-                agent.open(), new ConsulPause(control, new RecoveryFiles(directory), log.log()), log.log());
+                agent.open(), new ConsulPause(control, new RecoveryFiles(directory), InstantSource.system(), log.log()), log.log());
         setCache(true);
         pollWithServers(1, 2, 3);
     }
