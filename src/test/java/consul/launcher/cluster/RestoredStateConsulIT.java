@@ -81,6 +81,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
     @Test
     void savesTheOnlyVotersStateAtItsTerminationNoticeAndAgainAtItsStop() {
         prepare("127.0.183.", "");
+        variables.put("CONSUL_STOP_TIMEOUT", "2m");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         LocalAgent lost = startServer(1);
         lost.awaitLog("saved snapshot");
@@ -141,10 +142,11 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
     private static void createQuery(LocalAgent server, String name, String session)
             throws IOException, InterruptedException {
-        String body = "{\"Name\": \"%s\", \"Session\": \"%s\", \"Service\": {\"Service\": \"web\"}}";
+        String body =
+                "{\"Name\": \"%s\", \"Session\": \"%s\", \"Service\": {\"Service\": \"web\"}}".formatted(name, session);
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://" + server.spec().address() + ":8500/v1/query"))
-                .POST(HttpRequest.BodyPublishers.ofString(body.formatted(name, session)))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
                 .timeout(Eventually.PATIENCE)
                 .build();
         try (HttpClient http = HttpClient.newHttpClient()) {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.SnapshotFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import okio.Buffer;
 import org.junit.jupiter.api.Test;
 
 final class OwnDataTest {
@@ -25,6 +25,6 @@ final class OwnDataTest {
     }
 
     private static List<String> ownData(int... kinds) throws IOException {
-        return OwnData.ofOtherKinds(StateReader.count(new ByteArrayInputStream(SnapshotFile.state(kinds))));
+        return OwnData.ofOtherKinds(StateReader.count(new Buffer().write(SnapshotFile.state(kinds))));
     }
 }

@@ -62,9 +62,10 @@ final class PreparedSnapshotTest {
             Map<String, ByteString> files = unpack(prepared.file());
             ByteString expected = state.after.readByteString();
             String meta =
-                    "{\"Version\":1,\"ID\":\"2-1352-1592\",\"Index\":%d,\"Term\":2,\"Peers\":\"kQ==\",\"Size\":%d}\n";
+                    "{\"Version\":1,\"ID\":\"2-1352-1592\",\"Index\":%d,\"Term\":2,\"Peers\":\"kQ==\",\"Size\":%d}\n"
+                            .formatted(INDEX, expected.size());
             assertEquals(expected, files.get("state.bin"), "seed " + seed);
-            assertEquals(ByteString.encodeUtf8(meta.formatted(INDEX, expected.size())), files.get("meta.json"));
+            assertEquals(ByteString.encodeUtf8(meta), files.get("meta.json"));
             assertEquals(INDEX, verify(prepared.file()).index());
             assertTrue(prepared.changes().startsWith("sessions ended: " + state.sessions.size() + " "));
             assertArrayEquals(storedBytes, Files.readAllBytes(stored));
