@@ -4,8 +4,8 @@ import static consul.launcher.testkit.Unchecked.io;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +25,7 @@ public final class Patroni implements AutoCloseable {
     private static final DocPage PAGE = new DocPage(Path.of("docs/applications.md"));
 
     private static final int API_PORT = 8008;
+    private static final int POSTGRESQL_PORT = 15432;
     private static final int ASK_MILLIS = 5_000;
 
     private static final Pattern DEMOTION = Pattern.compile("INFO: Demoting self \\(");
@@ -41,6 +42,15 @@ public final class Patroni implements AutoCloseable {
             "--inh-caps=+dac_override",
             "--ambient-caps=+dac_override");
 
+    /// Runs the statement of its argument, and prints the first value of each row.
+    private static final String SQL_CLIENT = """
+            import sys, psycopg
+            with psycopg.connect(autocommit=True) as connection:
+                cursor = connection.execute(sys.argv[1])
+                for row in cursor if cursor.description else []:
+                    print(row[0])
+            """;
+
     public enum Settings {
         /// Patroni's own defaults.
         DEFAULTS,
@@ -50,10 +60,12 @@ public final class Patroni implements AutoCloseable {
 
     private final String address;
     private final Path home;
+    private final String password;
     private final Running process;
 
-    private Patroni(String address, Path home, Running process) {
+    private Patroni(String address, Path home, String password, Running process) {
         this.address = address;
+        this.password = password;
         this.home = home;
         this.process = process;
     }
@@ -92,7 +104,7 @@ public final class Patroni implements AutoCloseable {
                 .with("PATRONI_CONSUL_TOKEN", token)
                 .to(home.resolve("patroni.log"))
                 .start();
-        return new Patroni(instance.address(), home, process);
+        return new Patroni(instance.address(), home, token, process);
     }
 
     private static String configuration(LocalAgent.Spec instance, Path home, String token, Settings settings) {
@@ -112,8 +124,8 @@ public final class Patroni implements AutoCloseable {
                   listen: %2$s:%3$d
                   connect_address: %2$s:%3$d
                 postgresql:
-                  listen: %2$s:15432
-                  connect_address: %2$s:15432
+                  listen: %2$s:%6$d
+                  connect_address: %2$s:%6$d
                   data_dir: %5$s/data
                   pgpass: %5$s/pgpass
                   authentication:
@@ -124,7 +136,7 @@ public final class Patroni implements AutoCloseable {
                     - host replication all 127.0.0.0/8 scram-sha-256
                   parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
                 watchdog: {mode: "off"}
-                """.formatted(instance.id(), instance.address(), API_PORT, token, home);
+                """.formatted(instance.id(), instance.address(), API_PORT, token, home, POSTGRESQL_PORT);
     }
 
     /// Whether PostgreSQL runs and accepts writes.
@@ -136,6 +148,34 @@ public final class Patroni implements AutoCloseable {
     /// Whether PostgreSQL streams from a primary.
     public boolean isReplica() {
         return status().contains("\"replication_state\": \"streaming\"");
+    }
+
+    /// Runs a statement as the superuser, and returns the first value of each row.
+    public String sql(String statement) {
+        return Command.of(install().resolveSibling("venv/bin/python"), "-B", "-c", SQL_CLIENT, statement)
+                .without("PG")
+                .with("PGHOST", address)
+                .with("PGPORT", POSTGRESQL_PORT)
+                .with("PGUSER", "postgres")
+                .with("PGPASSWORD", password)
+                .run()
+                .exits(0)
+                .stdout()
+                .strip();
+    }
+
+    /// Asks this primary to hand over to a replica, and returns whether it did.
+    public boolean switchOver() {
+        try {
+            HttpURLConnection connection = open("/switchover");
+            connection.setReadTimeout((int) Eventually.PATIENCE.toMillis());
+            connection.setDoOutput(true);
+            String body = "{\"leader\": \"" + home.getFileName() + "\"}";
+            connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /// How often Patroni has demoted this member's PostgreSQL.
@@ -166,18 +206,19 @@ public final class Patroni implements AutoCloseable {
 
     /// The answer to `/patroni`; empty if there is none.
     private String status() {
-        try {
-            URLConnection connection = URI.create("http://" + address + ":" + API_PORT + "/patroni")
-                    .toURL()
-                    .openConnection();
-            connection.setConnectTimeout(ASK_MILLIS);
-            connection.setReadTimeout(ASK_MILLIS);
-            try (InputStream body = connection.getInputStream()) {
-                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-            }
+        try (InputStream body = open("/patroni").getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "";
         }
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        URI uri = URI.create("http://" + address + ":" + API_PORT + path);
+        HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+        connection.setConnectTimeout(ASK_MILLIS);
+        connection.setReadTimeout(ASK_MILLIS);
+        return connection;
     }
 
     /// PostgreSQL is no child of Patroni. On QUIT it ends its own children, and frees its shared memory.
