@@ -78,6 +78,7 @@ enum Scenario {
     ECS_STANDBY_BAD("ECS deploys a wrong authority to clients with a standby: it stops at one instance"),
     ECS_SCALE_IN("an instance is drained: its application deregisters, and its client leaves"),
     ECS_CLIENT_CRASH("a client's Consul crashes, then it hangs, then its instance is rebooted"),
+    RESTORED_LOCKS("all servers are lost after Patroni's primary has moved: no row is lost, and DNS follows"),
     ECS_RESTORED("under ECS all servers are lost, and a client starts before the restore: every client works again"),
     RECOVERY_KILL("the operator is killed at each step of a recovery"),
     RECOVERY_HANG_1("the operator is frozen at each step of a recovery, up to the last copy"),

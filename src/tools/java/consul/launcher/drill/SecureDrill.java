@@ -61,6 +61,7 @@ final class SecureDrill {
             case ECS_STANDBY_BAD -> deployClients(ClientDeployment::playBadRevision);
             case ECS_SCALE_IN -> endClient(ClientEnd::scaleIn);
             case ECS_CLIENT_CRASH -> endClient(ClientEnd::crashHangAndReboot);
+            case RESTORED_LOCKS -> RestoredLocks.form(stage).play(secret(MANAGEMENT));
             default -> playUnderEcs(scenario);
         }
     }

@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 
 /// A lookup at an agent's DNS port or at a resolver: one query for an A record by UDP, without a retry (RFC 1035,
@@ -42,7 +41,7 @@ public final class Dns {
     /// As above, at any name server.
     public static Optional<String> resolve(String service, InetSocketAddress server) throws IOException {
         ByteBuffer message = ByteBuffer.allocate(512).put(HEADER);
-        for (String label : List.of(service, "service", "consul")) {
+        for (String label : (service + ".service.consul").split("\\.")) {
             message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
         message.put(TYPE_A);
