@@ -142,8 +142,8 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
     private static void createQuery(LocalAgent server, String name, String session)
             throws IOException, InterruptedException {
-        String body = "{\"Name\": \"%s\", \"Session\": \"%s\", \"Service\": {\"Service\": \"web\"}}"
-                .formatted(name, session);
+        String body =
+                "{\"Name\": \"%s\", \"Session\": \"%s\", \"Service\": {\"Service\": \"web\"}}".formatted(name, session);
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://" + server.spec().address() + ":8500/v1/query"))
                 .POST(HttpRequest.BodyPublishers.ofString(body))

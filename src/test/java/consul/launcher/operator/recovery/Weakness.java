@@ -27,43 +27,43 @@ enum Weakness {
     /// A survivor starts beside any leader. That matters only within a [Gap], so `EmptyClusterTest` shows it.
     STARTS_BESIDE_ANYBODY,
     /// Whoever can't be reached counts as dead.
-    UNREACHABLE_IS_DEAD(Kind.FALSE_REASON, 42),
+    UNREACHABLE_IS_DEAD(Kind.FALSE_REASON, 13),
     /// Whoever is silent counts as blank.
-    SILENT_IS_BLANK(Kind.HOLDER_LEFT_OUT, 13),
+    SILENT_IS_BLANK(Kind.HOLDER_LEFT_OUT, 861),
     /// A leader of just now is no reason to wait.
     HASTY(Kind.LEADER_SEEN, 2),
     /// The worst log wins.
-    WORST_LOG(Kind.LIVING_ENTRY_LOST, 13),
+    WORST_LOG(Kind.LIVING_ENTRY_LOST, 19),
     /// The own log is taken for complete now.
-    COMPLETE_NOW(Kind.LOSS_UNDERSTATED, 6),
+    COMPLETE_NOW(Kind.LOSS_UNDERSTATED, 9),
     /// Any loss will do.
-    ANY_LOSS(Kind.LOSS_TOO_LARGE, 20),
+    ANY_LOSS(Kind.LOSS_TOO_LARGE, 9),
     /// Stopped is dead.
-    STOPPED_IS_DEAD(Kind.OLD_QUORUM_POSSIBLE, 21),
+    STOPPED_IS_DEAD(Kind.OLD_QUORUM_POSSIBLE, 71),
     /// One answer is enough.
-    ONE_ANSWER(Kind.HOLDER_LEFT_OUT, 167),
+    ONE_ANSWER(Kind.HOLDER_LEFT_OUT, 142),
     /// Every disk is one's own.
     ANY_DISK(Kind.FOREIGN_DISK, 35),
     /// Every peers.json is one's own.
-    ANY_PEERS_JSON(Kind.STRAY_OVERWRITTEN, 115),
+    ANY_PEERS_JSON(Kind.STRAY_OVERWRITTEN, 23),
     /// Several survivors: each of them applies the plan, not only the one that becomes the voter.
-    EVERY_SURVIVOR_ACTS(Kind.NOT_THE_VOTER, 13),
+    EVERY_SURVIVOR_ACTS(Kind.NOT_THE_VOTER, 18),
     /// Several survivors: each takes its own log for the best.
-    OWN_LOG_FIRST(Kind.LIVING_ENTRY_LOST, 69),
+    OWN_LOG_FIRST(Kind.LIVING_ENTRY_LOST, 34),
     /// Several survivors: what a server answered earlier counts while it is silent.
-    OLD_ANSWERS(Kind.LIVING_ENTRY_LOST, 291),
+    OLD_ANSWERS(Kind.LIVING_ENTRY_LOST, 190),
     /// What was decided before Consul was stopped isn't decided again.
-    ONE_LOOK(Kind.HOLDER_LEFT_OUT, 430),
+    ONE_LOOK(Kind.HOLDER_LEFT_OUT, 2485),
     /// A follower that hears the leader's heartbeats takes its log for complete.
-    HEARTBEAT_IS_COMPLETE(Kind.LOSS_UNDERSTATED, 249),
+    HEARTBEAT_IS_COMPLETE(Kind.LOSS_UNDERSTATED, 103),
     /// A server without raft data runs with its real `-bootstrap-expect`.
-    BOOTSTRAPS_AT_ONCE(Kind.EMPTY_CLUSTER, 0),
+    BOOTSTRAPS_AT_ONCE(Kind.EMPTY_CLUSTER, 7),
     /// Before a bootstrap, whoever is silent counts as having no raft data.
-    SILENT_HAS_NO_PEERS(Kind.EMPTY_CLUSTER, 0),
+    SILENT_HAS_NO_PEERS(Kind.EMPTY_CLUSTER, 6),
     /// A server with a termination notice recovers nothing.
     IDLE_WITH_NOTICE(Kind.NO_PROGRESS, 33),
     /// No order accepts a loss above the limit.
-    NO_LOSS_ACCEPTED(Kind.NO_PROGRESS, 20);
+    NO_LOSS_ACCEPTED(Kind.NO_PROGRESS, 9);
 
     /// The violation that it leads to.
     final @Nullable Kind shownBy;
