@@ -411,7 +411,10 @@ enum Scenario {
 
         // There the others' gossip may have found it first. After a removal nobody looks for it.
         again.kill();
-        stage.servers().getFirst().awaitPeers(2);
+        LocalAgent other = stage.servers().getFirst();
+        other.awaitStatus(again.spec().id(), "failed");
+        other.put("/v1/agent/force-leave/" + again.spec().id(), "");
+        other.awaitPeers(2);
         Unchecked.delete(again.data().resolve("serf"));
         awaitVote(stage, stage.restart(again));
         Stage.require(!again.log().contains("voters alive"), "no lost quorum is reported");
