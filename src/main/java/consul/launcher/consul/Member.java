@@ -60,7 +60,7 @@ public record Member(String name, String address, int port, Status status, Map<S
         return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
-    /// How many fewer servers are alive than the cluster is to have; 0 if the members show no server, as when ACLs hide them.
+    /// How many fewer servers are alive than the cluster is to have; 0 if ACLs hide all of them.
     ///
     /// @param ownSize the size by this agent's own settings, or 0. The other servers may not tell one
     public static int missingServers(List<Member> members, int ownSize) {

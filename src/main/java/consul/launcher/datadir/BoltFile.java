@@ -72,7 +72,7 @@ final class BoltFile {
             long size = Files.size(file);
             int newest = PAGE_STARTS.stream()
                     .filter(start -> describes(head, start, size))
-                    .max(Comparator.comparing(start -> head.getLong(start + TRANSACTION_AT)))
+                    .max(Comparator.comparingLong(start -> head.getLong(start + TRANSACTION_AT)))
                     .orElseThrow(() -> new IOException(file + " is damaged"));
             again.skipNBytes(head.getLong(newest + ROOT_PAGE_AT) * head.getInt(newest + PAGE_SIZE_AT));
             return read(again, PAGE_STARTS.getLast());

@@ -44,7 +44,9 @@ record VoterSurvey(ConsulClient agent, Supplier<List<String>> runningHosts) {
         if (voters.isEmpty() || those(Voter.PRESENT, voters).size() >= majority) {
             return AgentCondition.WAITING;
         }
-        return doEnoughRun(those(Voter.UNREACHED, voters), majority) ? AgentCondition.CUT_OFF : AgentCondition.SURVIVING;
+        return doEnoughRun(those(Voter.UNREACHED, voters), majority)
+                ? AgentCondition.CUT_OFF
+                : AgentCondition.SURVIVING;
     }
 
     private static List<String> those(Voter state, Map<String, Voter> voters) {

@@ -52,7 +52,8 @@ record RaftStoreCheck(AgentDefinition agent, CommandRunner runner, Findings find
 
     /// A leader fills the gaps in a follower's log. The only server has nobody to get its writes from.
     private void checkTwoLogs(RaftStores stores) {
-        String what = "both " + stores.bolt() + " and " + stores.wal() + " hold a raft log, and Consul ignores the second";
+        String what =
+                "both " + stores.bolt() + " and " + stores.wal() + " hold a raft log, and Consul ignores the second";
         boolean isOnlyServer =
                 agent.clusterSize() == 1 || agent.explicit().bootstrap().isPresent();
         if (isOnlyServer) {

@@ -29,7 +29,8 @@ final class LostServersConsulIT extends WithSnapshots {
         cluster.ask(lost, "snapshot", "save").exits(0);
 
         lose(lost, "terminate");
-        LocalCluster.until(client::logTail, () -> NO_SERVER.matcher(client.log()).find());
+        LocalCluster.until(
+                client::logTail, () -> NO_SERVER.matcher(client.log()).find());
         LocalAgent replacement = startServer(2);
         replacement.awaitLog("By hand: consul-launcher snapshot restore ");
         client.awaitLog("not healthy: ");

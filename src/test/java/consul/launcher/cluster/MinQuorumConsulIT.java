@@ -115,7 +115,8 @@ final class MinQuorumConsulIT {
     private List<LocalAgent> form(String prefix, int size, String autopilot) {
         network = prefix;
         cluster = LocalCluster.ofBuiltLauncher(
-                directory, IntStream.rangeClosed(1, size).mapToObj(this::address).toList());
+                directory,
+                IntStream.rangeClosed(1, size).mapToObj(this::address).toList());
         variables.put("CONSUL_LOCAL_CONFIG", """
                 {"performance": {"raft_multiplier": 2}, "retry_interval": "1s", "log_level": "debug",
                  "autopilot": {%s"server_stabilization_time": "1s"}}""".formatted(autopilot));

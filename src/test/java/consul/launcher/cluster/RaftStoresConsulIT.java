@@ -77,7 +77,8 @@ final class RaftStoresConsulIT {
         LocalCluster.until("its end or its start", () -> !server.process().isAlive() || server.answers());
         assertFalse(server.answers(), "Consul runs without its log");
         assertEquals(1, server.process().await().exitCode());
-        String[] words = Stream.concat(Stream.of("doctor", "agent"), Stream.of(arguments)).toArray(String[]::new);
+        String[] words = Stream.concat(Stream.of("doctor", "agent"), Stream.of(arguments))
+                .toArray(String[]::new);
         String doctor = cluster.ask(server, words).exits(1).stdout();
         for (String said : List.of(server.logTail(), doctor)) {
             for (String part : List.of(why, "raft/raft.db", "raft/wal")) {

@@ -59,7 +59,8 @@ public record DiagnosedSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis
         String shown = tag.key() + "=" + tag.value();
         long running = found.all().stream().filter(DiagnosedSearch::isUp).count();
         if (running == 0) {
-            return new Diagnosis(TOPIC, "no instance", nobodyCarries(shown, found).line());
+            return new Diagnosis(
+                    TOPIC, "no instance", nobodyCarries(shown, found).line());
         }
         return new Diagnosis(TOPIC, "", "the search by tag works now: " + running + " running with " + shown);
     }
