@@ -22,9 +22,14 @@ final class Application implements AutoCloseable {
     private volatile Instant failedAt = Instant.MAX;
 
     Application(LocalAgent client) {
+        this(client, client.spec().address());
+    }
+
+    /// @param address where its checks are answered
+    Application(LocalAgent client, String address) {
         this.client = client.as("");
         this.server = Unchecked.io(
-                () -> HttpServer.create(new InetSocketAddress(client.spec().address(), 0), 0));
+                () -> HttpServer.create(new InetSocketAddress(address, 0), 0));
         serve(steady(), () -> true);
         serve(failing(), () -> failedAt.equals(Instant.MAX));
         server.start();
@@ -40,8 +45,8 @@ final class Application implements AutoCloseable {
     }
 
     private void register(String service) {
-        String url =
-                "http://" + client.spec().address() + ":" + server.getAddress().getPort() + "/" + service;
+        InetSocketAddress address = server.getAddress();
+        String url = "http://" + address.getHostString() + ":" + address.getPort() + "/" + service;
         String body = "{\"Name\": \"%s\", \"Check\": {\"HTTP\": \"%s\", \"Interval\": \"%ds\"}}"
                 .formatted(service, url, CHECK_INTERVAL.toSeconds());
         LocalCluster.until(service + " to register", () -> client.put("/v1/agent/service/register", body) == 200);

@@ -1,5 +1,6 @@
 package consul.launcher.drill;
 
+import consul.launcher.testkit.InstanceNetwork.Cut;
 import consul.launcher.testkit.LocalAgent;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,7 @@ record ClientDrill(Stage stage) {
         stage.form(3);
         stage.endWrites();
         LocalAgent client = stage.launchClient();
-        try (Application application = new Application(client)) {
+        try (Application application = new Application(client, stage.network().gateway())) {
             awaitListed(application);
             replaceTask(application);
             if (stage.cluster().consul().version().startsWith("Consul v1.8.")) {
@@ -79,9 +80,9 @@ record ClientDrill(Stage stage) {
 
     private void cutOffAndLose(Application application) {
         LocalAgent client = current(application);
-        stage.freeze(client, true);
+        Cut cut = stage.cutOff(client);
         awaitForgotten(client);
-        stage.freeze(client, false);
+        cut.heal();
         Instant connected = Instant.now();
         awaitListed(application);
         stage.figure("a forgotten client is back after", connected, Instant.now());

@@ -53,6 +53,8 @@ final class HistoryDrill {
             strike(faults);
             mend(faults);
             Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again");
+            stage.endWrites();
+            stage.awaitSameData();
             new LossOracle(stage, LIMIT_OF_LOSS).judge(calm);
             stage.figure(
                     "tasks replaced",

@@ -1,5 +1,8 @@
 package consul.launcher.drill;
 
+import consul.launcher.testkit.InstanceNetwork;
+import consul.launcher.testkit.InstanceNetwork.Cut;
+import consul.launcher.testkit.InstanceNetwork.Traffic;
 import consul.launcher.testkit.LocalAgent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +22,14 @@ final class HistoryFaults {
         HANG,
         STOP,
         CUT_OFF,
+        /// Nobody reaches its ports, but it reaches theirs.
+        CUT_INBOUND,
+        CUT_OUTBOUND,
+        CUT_GOSSIP,
+        /// Only gossip passes.
+        CUT_RPC_AND_API,
+        /// It and the server in the next place don't reach each other.
+        CUT_PAIR,
         FULL_DISK,
         KILL_TASK,
         KILL_OPERATOR,
@@ -30,7 +41,7 @@ final class HistoryFaults {
 
     /// What a seed picks from. Mostly it takes two terminations to need a recovery.
     static final List<Kind> MIX = Stream.concat(
-                    Stream.of(Kind.values()), Collections.nCopies(6, Kind.TERMINATE).stream())
+                    Stream.of(Kind.values()), Collections.nCopies(8, Kind.TERMINATE).stream())
             .toList();
 
     private static final Set<Kind> FATAL = Set.of(Kind.TERMINATE, Kind.HANG);
@@ -38,6 +49,7 @@ final class HistoryFaults {
 
     private final Stage stage;
     private final EcsService ecs;
+    private final InstanceNetwork network;
     private final List<LocalAgent.Spec> places;
     private final Set<LocalAgent.Spec> holders;
     private final Set<LocalAgent.Spec> stopped = new HashSet<>();
@@ -46,6 +58,7 @@ final class HistoryFaults {
     HistoryFaults(Stage stage, EcsService ecs) {
         this.stage = stage;
         this.ecs = ecs;
+        this.network = stage.network();
         this.places =
                 new ArrayList<>(stage.servers().stream().map(LocalAgent::spec).toList());
         this.holders = new HashSet<>(places);
@@ -61,11 +74,17 @@ final class HistoryFaults {
         Kind kind = isLastHolder && FATAL.contains(wanted) ? Kind.KILL_TASK : wanted;
         String step = kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + (place + 1);
         stage.note("step: " + step);
+        String address = server.spec().address();
         switch (kind) {
             case TERMINATE -> replace(place, () -> stage.lose(current(server), "terminate"));
             case HANG -> replace(place, () -> stage.terminateSlowly(current(server), HANG_SECONDS));
             case STOP -> stop(server.spec());
-            case CUT_OFF -> lasting(on -> cutOff(server, on));
+            case CUT_OFF -> lasting(stage.cutOff(server));
+            case CUT_INBOUND -> lasting(network.cut(network.everyone(), address, Traffic.values()));
+            case CUT_OUTBOUND -> lasting(network.cut(address, network.everyone(), Traffic.values()));
+            case CUT_GOSSIP -> lasting(stage.cutOff(server, Traffic.GOSSIP));
+            case CUT_RPC_AND_API -> lasting(stage.cutOff(server, Traffic.RPC, Traffic.API));
+            case CUT_PAIR -> lasting(network.cutBetween(address, addressAfter(place), Traffic.values()));
             case FULL_DISK -> lasting(on -> stage.fillDisk(server, on));
             case KILL_TASK -> server.kill();
             case KILL_OPERATOR -> server.jvm("operate").ifPresent(ProcessHandle::destroyForcibly);
@@ -83,6 +102,7 @@ final class HistoryFaults {
     }
 
     void end() {
+        stage.note("all faults end");
         remedies.forEach(Runnable::run);
         remedies.clear();
         for (LocalAgent.Spec instance : stopped) {
@@ -119,11 +139,12 @@ final class HistoryFaults {
         remedies.add(() -> fault.accept(false));
     }
 
-    /// An instance that hangs stays frozen.
-    private void cutOff(LocalAgent server, boolean on) {
-        if (places.contains(server.spec())) {
-            stage.freeze(server, on);
-        }
+    private void lasting(Cut cut) {
+        remedies.add(cut::heal);
+    }
+
+    private String addressAfter(int place) {
+        return places.get((place + 1) % places.size()).address();
     }
 
     private void breakEc2(boolean broken) {

@@ -2,6 +2,7 @@ package consul.launcher.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.RealConsul;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -12,13 +13,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --faults | --scenario NAME…]
-/// [--check] [--defaults] [--without] [--times N] [--seed N] [--mixed LAUNCHER]`.
+/// [--check] [--defaults] [--without] [--times N] [--at-once N] [--seed N] [--mixed LAUNCHER]`.
 public final class Main {
 
     private static final int SIDE_BY_SIDE = 3;
@@ -33,6 +35,7 @@ public final class Main {
         long seed = 1;
         Optional<Path> otherLauncher = Optional.empty();
         int times = 1;
+        OptionalInt atOnce = OptionalInt.empty();
         for (int i = 3; i < args.length; i++) {
             String argument = args[i];
             String value = i + 1 < args.length ? args[i + 1] : "";
@@ -52,10 +55,11 @@ public final class Main {
                     i++;
                 }
                 case "--times" -> {
-                    if (!value.matches("[1-9][0-9]?")) {
-                        usage();
-                    }
-                    times = Integer.parseInt(value);
+                    times = count(value);
+                    i++;
+                }
+                case "--at-once" -> {
+                    atOnce = OptionalInt.of(count(value));
                     i++;
                 }
                 case "--seed" -> {
@@ -85,21 +89,37 @@ public final class Main {
                 runs.add(new Run(scenario, repetition, isSlow, hooks, seed + repetition, otherLauncher));
             }
         }
-        Map<Run, String> results = playAll(runs, Path.of(args[0]), new RealConsul(Path.of(args[1])), Path.of(args[2]));
+        RealConsul consul = new RealConsul(Path.of(args[1]));
+        Map<Run, String> results =
+                playAll(runs, atOnce.orElse(sideBySide(runs)), Path.of(args[0]), consul, Path.of(args[2]));
         System.out.println();
         int exitCode = 0;
         for (Run run : runs) {
             String result = results.getOrDefault(run, "FAILED");
             System.out.println(String.format("%-18s %s", run.label(), result));
-            if (!result.startsWith("ok") || (check && result.contains("NOT REACHED"))) {
+            if (!passes(result, check)) {
                 exitCode = 1;
             }
         }
         System.exit(exitCode);
     }
 
+    private static int count(String value) {
+        if (!value.matches("[1-9][0-9]?")) {
+            usage();
+        }
+        return Integer.parseInt(value);
+    }
+
+    private static boolean passes(String result, boolean check) {
+        if (check) {
+            return result.startsWith("ok") && !result.contains("NOT REACHED");
+        }
+        return result.startsWith("ok") || result.startsWith(OwnNetworkRun.LEFT_OUT);
+    }
+
     /// Plays several at once, since each mostly waits.
-    private static Map<Run, String> playAll(List<Run> runs, Path launcher, RealConsul consul, Path directory) {
+    private static Map<Run, String> playAll(List<Run> runs, int atOnce, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
         // Their figures are mostly the start of a process, which must not compete with those of other clusters.
         Set<Scenario> timed = Set.of(Scenario.SECURE, Scenario.ECS_STANDBY);
@@ -107,7 +127,7 @@ public final class Main {
                 runs.stream().filter(run -> timed.contains(run.scenario())).toList();
         alone.forEach(run -> results.put(run, play(run, launcher, consul, directory, System.out)));
         List<Run> others = runs.stream().filter(run -> !alone.contains(run)).toList();
-        try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide(runs))) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(atOnce)) {
             for (Run run : others) {
                 threads.execute(() -> {
                     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -134,10 +154,11 @@ public final class Main {
         System.err.println(
                 "  --faults    those in which the operator or the launcher fails, from recovery-kill to backoff");
         System.err.println("  --alarms    those that raise the alarms of cluster.yaml");
-        System.err.println("  --check     also fails if a figure isn't reached");
+        System.err.println("  --check     also fails if a figure isn't reached, or a scenario is left out");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");
         System.err.println("  --times N   plays each scenario N times, 99 at most");
+        System.err.println("  --at-once N plays N runs side by side instead of " + SIDE_BY_SIDE);
         System.err.println("  --revision REV  as the first option: with the launcher and the examples of that commit");
         System.err.println(
                 "  --mixed REV     as the first option: every second server has the launcher of that commit;");
@@ -151,8 +172,16 @@ public final class Main {
         throw new IllegalStateException("unreachable");
     }
 
-    /// `ok` with figures, or what failed.
+    /// `ok` with figures, what failed, or why the run is left out.
     static String play(Run run, Path launcher, RealConsul consul, Path directory, PrintStream out) {
+        if (run.scenario().cutsNetwork() && !InstanceNetwork.canBeCreatedHere()) {
+            return OwnNetworkRun.play(run, launcher, consul, directory, out);
+        }
+        return playHere(run, launcher, consul, directory, out);
+    }
+
+    /// As above, in this JVM.
+    static String playHere(Run run, Path launcher, RealConsul consul, Path directory, PrintStream out) {
         out.println("\n" + run.label() + ": " + run.scenario().what());
         Stage stage = new Stage(launcher, consul, directory.resolve(run.label()), run, out);
         // Told to stop, it leaves no agent behind.

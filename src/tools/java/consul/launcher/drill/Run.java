@@ -19,6 +19,22 @@ record Run(
         return new Run(scenario, 0, false, true, 1, Optional.empty());
     }
 
+    /// Reads what [#words] has written.
+    static Run of(List<String> words) {
+        return new Run(
+                Scenario.valueOf(words.get(0)),
+                Integer.parseInt(words.get(1)),
+                Boolean.parseBoolean(words.get(2)),
+                Boolean.parseBoolean(words.get(3)),
+                Long.parseLong(words.get(4)),
+                words.stream().skip(5).findFirst().map(Path::of));
+    }
+
+    /// As arguments of a command.
+    List<Object> words() {
+        return List.of(scenario, repetition, defaults, hooks, seed, otherLauncher.stream().toList());
+    }
+
     String label() {
         return repetition == 0 ? scenario.label() : scenario.label() + "." + (repetition + 1);
     }

@@ -30,6 +30,8 @@ enum Scenario {
     KILLED("3 servers, 2 terminated, and the launcher of the third is killed in the midst of the recovery"),
     STOPPED("3 servers, 2 stopped: they may come back, so nothing is done, and they do"),
     PARTITION("3 servers, 2 cut off, EC2 says running: nothing is done, and they come back"),
+    GOSSIP_ONLY("2 terminated, and their replacements reach the survivor only by gossip: they wait for it"),
+    CUT_THEN_LOSS("a server is cut off, another is terminated, and the first returns: a leader at once"),
     API_DOWN("3 servers, 2 terminated while the EC2 API is denied, then down: nothing is done until it answers"),
     ALL_REPLACED("3 servers, all terminated and replaced: nobody holds the data, and nothing is done"),
     NEWCOMER("3 servers, all terminated just after the first replacement joined: it goes on with their data"),
@@ -154,12 +156,17 @@ enum Scenario {
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
+    /// Whether each instance needs a network namespace.
+    boolean cutsNetwork() {
+        return EnumSet.of(PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS, CLIENT_TASKS, HISTORY).contains(this);
+    }
+
     /// Variables of every launcher, instead of the usual ones.
     Map<String, String> variables() {
         return switch (this) {
             case LATE -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5s");
             case FULL_DISK -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "30s");
-            case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
+            case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, GOSSIP_ONLY -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
             case LAST_COPY -> Map.of("CONSUL_QUORUM_RECOVERY", "auto");
             case FIVE_BY_HAND -> Map.of("CONSUL_QUORUM_RECOVERY", "advise");
             default -> Map.of();
@@ -193,6 +200,7 @@ enum Scenario {
             case OWN_NAMES -> new OwnNamesDrill(stage).play();
             case CLIENT_TASKS -> new ClientDrill(stage).play();
             case LATE, FULL_DISK, HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, LAST_COPY -> new UntidyDrill(stage).play(this);
+            case PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS -> new PartitionDrill(stage).play(this);
             case LARGE_VALUE -> new LargeValueDrill(stage).play();
             case ROLLING_RESTART -> new RollingRestart(stage).play();
             case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
@@ -229,7 +237,6 @@ enum Scenario {
             case RESTARTED -> restarted(stage);
             case KILLED -> killed(stage);
             case STOPPED -> stopped(stage);
-            case PARTITION -> partition(stage);
             case API_DOWN -> apiDown(stage);
             case ALL_REPLACED -> allReplaced(stage);
             case NEWCOMER -> newcomer(stage);
@@ -296,16 +303,6 @@ enum Scenario {
         others.forEach(agent -> stage.lose(agent, "stop"));
         stage.awaitLog(survivor, "stopped or on its way down and may come back");
         others.forEach(stage::restart);
-        stage.awaitLeader(survivor);
-        requireUntouched(stage);
-    }
-
-    private static void partition(Stage stage) {
-        LocalAgent survivor = stage.servers().getFirst();
-        List<LocalAgent> others = stage.servers().subList(1, 3);
-        others.forEach(agent -> stage.freeze(agent, true));
-        stage.awaitLog(survivor, "a voter's instance is running: this looks like a partition");
-        others.forEach(agent -> stage.freeze(agent, false));
         stage.awaitLeader(survivor);
         requireUntouched(stage);
     }
@@ -469,7 +466,7 @@ enum Scenario {
         Stage.require(stage.applied() == 0, "no plan was applied");
     }
 
-    private static void requireUntouched(Stage stage) {
+    static void requireUntouched(Stage stage) {
         Stage.require(stage.lost() == 0, "no write is lost");
         requireNothingApplied(stage);
     }

@@ -6,6 +6,9 @@ import static consul.launcher.testkit.Unchecked.read;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.InstanceNetwork;
+import consul.launcher.testkit.InstanceNetwork.Cut;
+import consul.launcher.testkit.InstanceNetwork.Traffic;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
@@ -29,6 +32,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -42,6 +47,9 @@ final class Stage implements AutoCloseable {
 
     private static final String GROUP = "servers";
 
+    /// What a raft configuration has from raft. Its other fields come from gossip.
+    private static final Pattern RAFT_FIELD = Pattern.compile("\"(ID|Address|Leader|Voter)\":[^,}]+");
+
     private final Run run;
     private final Scenario scenario;
     private final boolean defaults;
@@ -54,6 +62,11 @@ final class Stage implements AutoCloseable {
     private final Writes writes = new Writes(servers, this::note);
     private final String subnet;
     private final LocalCluster cluster;
+    private final Optional<InstanceNetwork> network;
+
+    /// The instances that are stopped or terminated. In a network they answer no packet, not even by a reset.
+    private final Map<LocalAgent.Spec, Cut> poweredOff = new ConcurrentHashMap<>();
+
     private final Map<String, String> variables = new ConcurrentHashMap<>();
     private final Map<LocalAgent.Role, Map<String, String>> variablesOfRole = new ConcurrentHashMap<>();
     private volatile String configuration = "";
@@ -76,6 +89,8 @@ final class Stage implements AutoCloseable {
         io(() -> Files.createDirectories(directory));
         subnet = run.subnet();
         cluster = new LocalCluster(launcher, consul, directory, addresses(FIRST, FIRST + scenario.servers() - 1));
+        network = scenario.cutsNetwork() ? Optional.of(new InstanceNetwork(subnet)) : Optional.empty();
+        network.ifPresent(cluster::useNetwork);
         cluster.ec2().command("group", "name=" + GROUP + (hooks ? ",launch=launch,termination=leave,timeout=60" : ""));
     }
 
@@ -277,11 +292,11 @@ final class Stage implements AutoCloseable {
     private LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask, int first, int last) {
         Map<String, String> all = cluster.variables(
                 configuration + (defaults ? "" : "\"performance\": {\"raft_multiplier\": 1}, "),
-                joinsOthers ? addresses(first, last) : List.of(spec.address()));
+                joinAddresses(spec, first, last));
         all.putAll(Map.of(
                 // Several agents run here.
                 "CONSUL_HTTP_ADDR", spec.address() + ":8500",
-                "AWS_ENDPOINT_URL_AUTO_SCALING", cluster.ec2().endpoint("127.0.0.1"),
+                "AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint(),
                 "CONSUL_LAUNCH_HOOK", replaces && hooks ? "launch" : "",
                 "CONSUL_TERMINATION_HOOK", replaces && hooks ? "leave" : "",
                 "CONSUL_QUORUM_RECOVERY", replaces ? "off" : "auto",
@@ -299,6 +314,19 @@ final class Stage implements AutoCloseable {
         String node = "-node=" + scriptNames.get().apply(spec);
         return cluster.start(
                 Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstrap-expect=" + scenario.servers(), node));
+    }
+
+    /// What stands for Consul's own search by tag. In a network an address without a running instance costs a timeout,
+    /// so there it has only those that EC2 would list.
+    private List<String> joinAddresses(LocalAgent.Spec spec, int first, int last) {
+        if (!joinsOthers) {
+            return List.of(spec.address());
+        }
+        if (network.isEmpty()) {
+            return addresses(first, last);
+        }
+        List<String> off = poweredOff.keySet().stream().map(LocalAgent.Spec::address).toList();
+        return addresses(first, next - 1).stream().filter(address -> !off.contains(address)).toList();
     }
 
     boolean hasHooks() {
@@ -321,18 +349,24 @@ final class Stage implements AutoCloseable {
     /// @param command of the EC2 mock: `terminate` or `stop`
     void lose(LocalAgent agent, String command) {
         servers.remove(agent);
-        agent.kill();
+        powerOff(agent);
         String after = command.equals("terminate") ? ",after=" + shuttingDown() : "";
         cluster.ec2().command(command, "id=" + agent.spec().id() + after);
         note(command + " " + agent);
     }
 
+    private void powerOff(LocalAgent agent) {
+        network.ifPresent(it -> poweredOff.computeIfAbsent(agent.spec(), spec -> it.isolate(spec.address())));
+        agent.kill();
+    }
+
     /// Ends an instance that hangs, and that EC2 calls `terminated` only after so many seconds.
     void terminateSlowly(LocalAgent agent, int seconds) {
         servers.remove(agent);
-        freeze(agent, true);
+        agent.processes("consul").forEach(consul -> Running.send("STOP", Long.toString(consul.pid())));
+        note("hangs: " + agent);
         cluster.ec2().command("terminate", "id=" + agent.spec().id() + ",after=" + seconds);
-        CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(agent::kill);
+        CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(() -> powerOff(agent));
     }
 
     /// Starts the agent again on its instance, after whatever ended it.
@@ -353,6 +387,7 @@ final class Stage implements AutoCloseable {
     private LocalAgent restartBy(LocalAgent agent, Supplier<LocalAgent> start) {
         servers.remove(agent);
         agent.kill();
+        Optional.ofNullable(poweredOff.remove(agent.spec())).ifPresent(Cut::heal);
         cluster.ec2().command("start", "id=" + agent.spec().id());
         LocalAgent again = start.get();
         if (again.spec().role() == LocalAgent.Role.SERVER) {
@@ -362,11 +397,29 @@ final class Stage implements AutoCloseable {
         return again;
     }
 
-    /// Stops Consul in the midst of whatever it does, as if the network were gone, or lets it go on.
-    void freeze(LocalAgent agent, boolean frozen) {
-        agent.processes("consul")
-                .forEach(process -> Running.send(frozen ? "STOP" : "CONT", Long.toString(process.pid())));
-        note((frozen ? "cut off " : "connected again ") + agent);
+    /// That of a scenario which [cuts it][Scenario#cutsNetwork].
+    InstanceNetwork network() {
+        return network.orElseThrow();
+    }
+
+    /// Cuts an instance off from all others. It still reaches EC2.
+    Cut cutOff(LocalAgent agent) {
+        return noted("all traffic of " + agent, network().isolate(agent.spec().address()));
+    }
+
+    /// As above, for some of its traffic.
+    Cut cutOff(LocalAgent agent, Traffic... traffic) {
+        Cut cut = network().cutBetween(agent.spec().address(), network().everyone(), traffic);
+        return noted(List.of(traffic) + " of " + agent, cut);
+    }
+
+    /// Puts a cut, and later its end, into the timeline.
+    private Cut noted(String what, Cut cut) {
+        note("cut: " + what);
+        return () -> {
+            cut.heal();
+            note("passes again: " + what);
+        };
     }
 
     /// Fills or frees the disk for Consul. A limit on the size of its files stands for that, since it needs no root.
@@ -386,6 +439,19 @@ final class Stage implements AutoCloseable {
         Instant end = Instant.now().plus(time);
         Eventually.until(
                 "the time to pass", time.multipliedBy(2), () -> Instant.now().isAfter(end));
+    }
+
+    /// As [#letPass], and fails as soon as one of these servers knows a leader.
+    void requireNoLeader(List<LocalAgent> waiting, Duration time) {
+        note("nobody acts for " + time.toSeconds() + " s");
+        Instant end = Instant.now().plus(time);
+        Callable<Boolean> isOver = () -> Instant.now().isAfter(end) || knowLeader(waiting);
+        Eventually.until("the time to pass", time.multipliedBy(2), isOver);
+        require(Instant.now().isAfter(end), "servers without raft data have no leader");
+    }
+
+    private static boolean knowLeader(List<LocalAgent> agents) {
+        return agents.stream().anyMatch(agent -> agent.leader().isPresent());
     }
 
     /// A server that doesn't lead.
@@ -429,6 +495,26 @@ final class Stage implements AutoCloseable {
     private static boolean hasLivingVoters(LocalAgent agent, int count, List<String> living) {
         List<String> voters = agent.voters();
         return voters.size() == count && living.containsAll(voters);
+    }
+
+    /// Waits until each server has the leader's raft configuration and keys in its own state. Writes must have ended.
+    void awaitSameData() {
+        for (LocalAgent server : servers) {
+            Eventually.until(server + " to have the leader's configuration and keys", () -> hasLeadersData(server));
+        }
+        note("every server has the leader's configuration and keys");
+    }
+
+    private boolean hasLeadersData(LocalAgent server) {
+        String keys = servers.getFirst().get("/v1/kv/?recurse&consistent").orElseThrow();
+        String raft = servers.getFirst().get("/v1/operator/raft/configuration").orElseThrow();
+        return server.get("/v1/kv/?recurse&stale").equals(Optional.of(keys))
+                && raftServers(server.get("/v1/operator/raft/configuration?stale").orElseThrow())
+                        .equals(raftServers(raft));
+    }
+
+    private static List<String> raftServers(String configuration) {
+        return RAFT_FIELD.matcher(configuration).results().map(MatchResult::group).toList();
     }
 
     void awaitLog(LocalAgent agent, String text) {
@@ -506,6 +592,10 @@ final class Stage implements AutoCloseable {
     public void close() {
         writes.close();
         cluster.running().forEach(LocalAgent::kill);
-        cluster.close();
+        try {
+            cluster.close();
+        } finally {
+            network.ifPresent(InstanceNetwork::close);
+        }
     }
 }

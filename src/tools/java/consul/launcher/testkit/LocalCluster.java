@@ -55,6 +55,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalAgent> agents = new ArrayList<>();
     private final Map<LocalAgent.Spec, Path> otherLaunchers = new ConcurrentHashMap<>();
     private final String mark = UUID.randomUUID().toString();
+    private volatile Optional<InstanceNetwork> network = Optional.empty();
     private boolean closed;
     private volatile String token = "";
 
@@ -114,6 +115,27 @@ public final class LocalCluster implements AutoCloseable {
 
     private Path launcherOf(LocalAgent.Spec spec) {
         return otherLaunchers.getOrDefault(spec, launcher);
+    }
+
+    /// Runs each instance in a namespace of this network. To be called before the first start.
+    public void useNetwork(InstanceNetwork instances) {
+        network = Optional.of(instances);
+    }
+
+    /// A command that runs on an instance.
+    private Command commandOn(LocalAgent.Spec spec, Object... words) {
+        List<String> enter = network.map(it -> it.enter(spec.address())).orElse(List.of());
+        return Command.of(enter, words).without("");
+    }
+
+    /// Where the instances reach the mock's APIs.
+    public String apiEndpoint() {
+        return ec2.endpoint(network.map(InstanceNetwork::gateway).orElse("127.0.0.1"));
+    }
+
+    /// On loopback the mock knows an instance by the address that it connects to, otherwise by the one it comes from.
+    private String metadataEndpoint(LocalAgent.Spec spec) {
+        return network.isPresent() ? apiEndpoint() : ec2.endpoint(spec.address());
     }
 
     public RealConsul consul() {
@@ -219,8 +241,7 @@ public final class LocalCluster implements AutoCloseable {
         List<Object> program =
                 entrypoint == Entrypoint.LAUNCHER ? List.of(launcherOf(spec), "run") : List.of("sh", SCRIPT);
         // Under nohup, or in the background, it would ignore some signals.
-        Running process = Command.of("env", "--default-signal", program, "agent", arguments)
-                .without("")
+        Running process = commandOn(spec, "env", "--default-signal", program, "agent", arguments)
                 .with(environment)
                 .to(log)
                 .start();
@@ -235,16 +256,14 @@ public final class LocalCluster implements AutoCloseable {
 
     /// What `consul-launcher` says when it is called in the agent's place, with `plan agent` for example.
     public Running.Finished ask(LocalAgent agent, String... arguments) {
-        return Command.of(launcherOf(agent.spec()), arguments)
-                .without("")
+        return commandOn(agent.spec(), launcherOf(agent.spec()), arguments)
                 .with(agent.environment())
                 .run();
     }
 
     /// Runs a line of shell in the agent's place, as a health check of the type `CMD-SHELL` is run.
     public Running.Finished shell(LocalAgent agent, String line) {
-        return Command.of("sh", "-c", line)
-                .without("")
+        return commandOn(agent.spec(), "sh", "-c", line)
                 .with(agent.environment())
                 .before(launcherOf(agent.spec()).resolveSibling(""))
                 .run();
@@ -265,7 +284,7 @@ public final class LocalCluster implements AutoCloseable {
                 "AWS_REGION", "eu-central-1",
                 "AWS_ACCESS_KEY_ID", "mock",
                 "AWS_SECRET_ACCESS_KEY", "mock",
-                "AWS_ENDPOINT_URL_EC2", ec2.endpoint("127.0.0.1")));
+                "AWS_ENDPOINT_URL_EC2", apiEndpoint()));
     }
 
     /// Everything that the launcher on this instance is told: nothing of this process's own settings gets in.
@@ -294,7 +313,7 @@ public final class LocalCluster implements AutoCloseable {
         environment.put("CONSUL_BIND", "-bind=" + spec.address());
         environment.put("CONSUL_CLIENT", "-client=" + spec.address());
         environment.put("CONSUL_RETRY_JOIN", String.join(" ", join));
-        environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", ec2.endpoint(spec.address()));
+        environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", metadataEndpoint(spec));
         // The second of the default is short where many start at once on a machine with few cores.
         environment.put("AWS_METADATA_SERVICE_TIMEOUT", "20");
         if (spec.role() == LocalAgent.Role.SERVER) {
