@@ -122,7 +122,7 @@ public final class Main {
     private static Map<Run, String> playAll(List<Run> runs, int atOnce, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
         // Their figures are mostly the start of a process, which must not compete with those of other clusters.
-        Set<Scenario> timed = Set.of(Scenario.SECURE, Scenario.ECS_STANDBY);
+        Set<Scenario> timed = Set.of(Scenario.SECURE, Scenario.ECS_STANDBY, Scenario.FIRST_LEADER);
         List<Run> alone =
                 runs.stream().filter(run -> timed.contains(run.scenario())).toList();
         alone.forEach(run -> results.put(run, play(run, launcher, consul, directory, System.out)));

@@ -91,6 +91,10 @@ enum Scenario {
     RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
     HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated"),
+    FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
+    FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
+    FAILOVER_2("the same with raft_multiplier 2"),
+    FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
     ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
     ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
     ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
@@ -158,7 +162,7 @@ enum Scenario {
 
     /// Whether each instance needs a network namespace.
     boolean cutsNetwork() {
-        return EnumSet.of(PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS, CLIENT_TASKS, HISTORY).contains(this);
+        return EnumSet.of(PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS, CLIENT_TASKS, HISTORY, FAILOVER_1, FAILOVER_2, FAILOVER_5).contains(this);
     }
 
     /// Variables of every launcher, instead of the usual ones.
@@ -174,10 +178,18 @@ enum Scenario {
     }
 
     void play(Stage stage) {
-        if (this == HISTORY) {
-            new HistoryDrill(stage).play();
-            return;
+        switch (this) {
+            case HISTORY -> new HistoryDrill(stage).play();
+            case FIRST_LEADER -> new FirstLeaderDrill(stage).play();
+            case FAILOVER_1 -> new FailoverDrill(stage).play(1);
+            case FAILOVER_2 -> new FailoverDrill(stage).play(2);
+            case FAILOVER_5 -> new FailoverDrill(stage).play(5);
+            default -> playOfGroup(stage);
         }
+    }
+
+    /// One of those that an option of the drill selects together.
+    private void playOfGroup(Stage stage) {
         if (alarms().contains(this)) {
             new AlarmDrill(stage).play(this);
             return;
@@ -268,11 +280,7 @@ enum Scenario {
     }
 
     private static void leaderSurvives(Stage stage) {
-        String leader = stage.servers().getFirst().leader().orElseThrow();
-        LocalAgent survivor = stage.servers().stream()
-                .filter(agent -> leader.equals(agent.spec().address() + ":8300"))
-                .findFirst()
-                .orElseThrow();
+        LocalAgent survivor = stage.leader();
         recovered(stage, survivor, loseOthers(stage, survivor));
         Stage.require(stage.applied() == 1, "one plan was applied");
     }

@@ -32,8 +32,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,8 +45,8 @@ final class Stage implements AutoCloseable {
 
     private static final String GROUP = "servers";
 
-    /// What a raft configuration has from raft. Its other fields come from gossip.
-    private static final Pattern RAFT_FIELD = Pattern.compile("\"(ID|Address|Leader|Voter)\":[^,}]+");
+    /// Consul's own.
+    private static final int DEFAULT_RAFT_MULTIPLIER = 5;
 
     private final Run run;
     private final Scenario scenario;
@@ -73,6 +71,7 @@ final class Stage implements AutoCloseable {
     private int nextClient = FIRST_CLIENT;
     private boolean joinsOthers = true;
     private int next = FIRST;
+    private int raftMultiplier;
 
     /// While servers are started by the official script: the node name of each.
     private Optional<Function<LocalAgent.Spec, String>> scriptNames = Optional.empty();
@@ -86,6 +85,7 @@ final class Stage implements AutoCloseable {
         this.replaces = scenario.isReplacement() || scenario == Scenario.LAST_COPY;
         this.hooks = run.hooks();
         this.out = out;
+        this.raftMultiplier = defaults ? DEFAULT_RAFT_MULTIPLIER : 1;
         io(() -> Files.createDirectories(directory));
         subnet = run.subnet();
         cluster = new LocalCluster(launcher, consul, directory, addresses(FIRST, FIRST + scenario.servers() - 1));
@@ -104,6 +104,10 @@ final class Stage implements AutoCloseable {
 
     long seed() {
         return run.seed();
+    }
+
+    Optional<Path> otherLauncher() {
+        return run.otherLauncher();
     }
 
     LocalCluster cluster() {
@@ -233,6 +237,16 @@ final class Stage implements AutoCloseable {
         configuration = json + ", ";
     }
 
+    /// For the agents that are started from now on.
+    void useRaftMultiplier(int multiplier) {
+        raftMultiplier = multiplier;
+    }
+
+    /// That member of Consul's configuration, with a comma behind it.
+    String performance() {
+        return "\"performance\": {\"raft_multiplier\": " + raftMultiplier + "}, ";
+    }
+
     /// Launches an instance and starts a server on it.
     LocalAgent launch() {
         int number = next++;
@@ -291,7 +305,7 @@ final class Stage implements AutoCloseable {
 
     private LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask, int first, int last) {
         Map<String, String> all = cluster.variables(
-                configuration + (defaults ? "" : "\"performance\": {\"raft_multiplier\": 1}, "),
+                configuration + performance(),
                 joinAddresses(spec, first, last));
         all.putAll(Map.of(
                 // Several agents run here.
@@ -450,8 +464,16 @@ final class Stage implements AutoCloseable {
         require(Instant.now().isAfter(end), "servers without raft data have no leader");
     }
 
-    private static boolean knowLeader(List<LocalAgent> agents) {
+    static boolean knowLeader(List<LocalAgent> agents) {
         return agents.stream().anyMatch(agent -> agent.leader().isPresent());
+    }
+
+    LocalAgent leader() {
+        String leader = servers.getFirst().leader().orElseThrow();
+        return servers.stream()
+                .filter(agent -> leader.equals(agent.spec().address() + ":8300"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// A server that doesn't lead.
@@ -506,15 +528,11 @@ final class Stage implements AutoCloseable {
     }
 
     private boolean hasLeadersData(LocalAgent server) {
-        String keys = servers.getFirst().get("/v1/kv/?recurse&consistent").orElseThrow();
-        String raft = servers.getFirst().get("/v1/operator/raft/configuration").orElseThrow();
-        return server.get("/v1/kv/?recurse&stale").equals(Optional.of(keys))
-                && raftServers(server.get("/v1/operator/raft/configuration?stale").orElseThrow())
-                        .equals(raftServers(raft));
-    }
-
-    private static List<String> raftServers(String configuration) {
-        return RAFT_FIELD.matcher(configuration).results().map(MatchResult::group).toList();
+        LocalAgent leader = leader();
+        String keys = leader.get("/v1/kv/?recurse&consistent").orElseThrow();
+        return server.leader().equals(leader.leader())
+                && server.raftServers().equals(leader.raftServers())
+                && server.get("/v1/kv/?recurse&stale").equals(Optional.of(keys));
     }
 
     void awaitLog(LocalAgent agent, String text) {

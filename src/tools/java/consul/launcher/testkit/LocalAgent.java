@@ -33,7 +33,8 @@ public final class LocalAgent {
     private static final Pattern MEMBER = Pattern.compile(
             "\\{\"Name\":\"([^\"]*)\",\"Addr\":\"([^\"]*)\",\"Port\":(\\d+),\"Tags\":\\{[^}]*\"role\":\"(\\w+)\"[^}]*},\"Status\":(\\d)");
 
-    private static final Pattern VOTER = Pattern.compile("\"Address\":\"([^\"]+)\"[^}]*\"Voter\":true");
+    private static final Pattern RAFT_SERVER =
+            Pattern.compile("\"ID\":\"([^\"]+)\"[^}]*\"Address\":\"([^\"]+)\"[^}]*\"Voter\":(true|false)");
 
     /// By serf's number: <https://pkg.go.dev/github.com/hashicorp/serf/serf#MemberStatus>
     private static final List<String> STATUS = List.of("none", "alive", "leaving", "left", "failed");
@@ -131,12 +132,22 @@ public final class LocalAgent {
                 .toList();
     }
 
+    /// An entry of a raft configuration.
+    public record RaftServer(String id, String address, boolean isVoter) {}
+
+    /// Its own raft configuration, in the order of the addresses; empty while it doesn't answer.
+    public List<RaftServer> raftServers() {
+        return RAFT_SERVER
+                .matcher(get("/v1/operator/raft/configuration?stale").orElse(""))
+                .results()
+                .map(found -> new RaftServer(found.group(1), found.group(2), Boolean.parseBoolean(found.group(3))))
+                .sorted(Comparator.comparing(RaftServer::address))
+                .toList();
+    }
+
     /// The addresses of the voters in its own raft configuration; none while it doesn't answer.
     public List<String> voters() {
-        return VOTER.matcher(get("/v1/operator/raft/configuration?stale").orElse(""))
-                .results()
-                .map(voter -> voter.group(1))
-                .toList();
+        return raftServers().stream().filter(RaftServer::isVoter).map(RaftServer::address).toList();
     }
 
     /// A member of the cluster as an agent sees it.

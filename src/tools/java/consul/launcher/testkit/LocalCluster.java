@@ -213,6 +213,13 @@ public final class LocalCluster implements AutoCloseable {
                 && agents.stream().allMatch(agent -> agent.living().containsAll(ids));
     }
 
+    /// Launches an instance with the servers' tag, and starts nothing on it.
+    public void launchInstance(LocalAgent.Spec spec) {
+        ec2.command(
+                "launch",
+                "id=" + spec.id() + ",address=" + spec.address() + ",zone=" + spec.zone() + ",tag:Role=consul");
+    }
+
     /// Launches the instance if there is none yet, and the agent on it, with `run agent`.
     ///
     /// @param more variables beside or instead of the usual ones
@@ -228,9 +235,7 @@ public final class LocalCluster implements AutoCloseable {
             throw new IllegalStateException("the cluster is closed");
         }
         if (!ec2.has(spec.id())) {
-            ec2.command(
-                    "launch",
-                    "id=" + spec.id() + ",address=" + spec.address() + ",zone=" + spec.zone() + ",tag:Role=consul");
+            launchInstance(spec);
         }
         Map<String, String> environment = environment(spec);
         environment.putAll(more);
