@@ -11,8 +11,8 @@ import java.util.List;
 /// Cuts of the network between servers.
 record PartitionDrill(Stage stage) {
 
-    /// Longer than the 63 s after which Consul takes a server that it can't reach for one without peers.
-    private static final Duration BOOTSTRAP_TIME = Duration.ofSeconds(90);
+    /// Consul takes a server that it can't reach for one without peers after 63 s of pauses and six timeouts of 10 s.
+    private static final Duration BOOTSTRAP_TIME = Duration.ofSeconds(150);
 
     /// Autopilot looks for failed servers every 10 s.
     private static final Duration AUTOPILOT_TIME = Duration.ofSeconds(25);
