@@ -206,7 +206,7 @@ final class EcsService implements AutoCloseable {
                 Thread.sleep(TICK);
                 continue;
             }
-            Running.Finished check = stage.cluster().shell(task, template.check());
+            Running.Finished check = stage.cluster().shell(task, template.check(), template.timeout());
             nextCheck = Instant.now().plus(template.interval());
             if (check.exitCode() == 0) {
                 reportHealthy(task, started);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,9 @@ final class HistoryDrill {
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(70);
 
     private static final int LOOKS = 6;
+
+    /// Between two writes of a thread, and two polls: many histories share the processors.
+    private static final Duration PACE = Duration.ofMillis(500);
 
     private static final Pattern OUTDATED = Pattern.compile("Next: terminate (i-\\w+)");
 
@@ -65,6 +69,7 @@ final class HistoryDrill {
     }
 
     private void form(EcsService servers, EcsService clients) {
+        stage.writes().pace(PACE);
         stage.form(3);
         stage.servers().forEach(servers::adopt);
         LocalAgent client = clients.adopt(stage.launchClient());
@@ -103,10 +108,13 @@ final class HistoryDrill {
 
     private boolean becomesOneCluster() {
         Instant end = Instant.now().plus(LOOK_INTERVAL);
-        stage.until(
-                "a cluster, or the next look",
-                () -> isOneCluster() || Instant.now().isAfter(end));
-        return isOneCluster();
+        while (!isOneCluster()) {
+            if (Instant.now().isAfter(end)) {
+                return false;
+            }
+            LockSupport.parkNanos(PACE.toNanos());
+        }
+        return true;
     }
 
     private boolean isOneCluster() {

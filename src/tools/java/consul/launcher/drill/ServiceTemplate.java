@@ -15,20 +15,21 @@ import java.util.TreeMap;
 
 /// What the shipped task definition and service of a role say, as far as the drill plays it.
 ///
-/// @param environment without the variables that name a cluster, since each scenario has its own
+/// @param environment without the variables that name a cluster or configure Consul, since each scenario has its own
 /// @param check the health check's line of shell
 /// @param restartAttemptPeriod for how long a container must have run to be restarted; empty without a `restartPolicy`
 record ServiceTemplate(
         Map<String, String> environment,
         String check,
         Duration interval,
+        Duration timeout,
         Duration startPeriod,
         int retries,
         Duration stopTimeout,
         Optional<Duration> restartAttemptPeriod,
         int minimumHealthyPercent) {
 
-    private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT");
+    private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT", "CONSUL_LOCAL_CONFIG");
 
     /// Reads the examples that come with a launcher, so that each revision is played with its own.
     static ServiceTemplate of(Path launcher, LocalAgent.Role role) {
@@ -58,6 +59,7 @@ record ServiceTemplate(
                 environment,
                 check.requiredAt("/command/1").asText(),
                 Duration.ofSeconds(check.required("interval").asInt()),
+                Duration.ofSeconds(check.required("timeout").asInt()),
                 Duration.ofSeconds(check.required("startPeriod").asInt()),
                 check.required("retries").asInt(),
                 Duration.ofSeconds(container.required("stopTimeout").asInt()),
@@ -74,12 +76,13 @@ record ServiceTemplate(
         return Unchecked.io(() -> new ObjectMapper().readTree(file.toFile()));
     }
 
-    /// The same on a faster clock. The stop timeout stays, since it is the time that Consul gets.
+    /// The same on a faster clock. The timeouts stay, since they are the time that real processes get.
     ServiceTemplate fasterBy(int factor) {
         return new ServiceTemplate(
                 environment,
                 check,
                 interval.dividedBy(factor),
+                timeout,
                 startPeriod.dividedBy(factor),
                 retries,
                 stopTimeout,

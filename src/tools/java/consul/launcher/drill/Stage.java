@@ -340,7 +340,9 @@ final class Stage implements AutoCloseable {
             return addresses(first, last);
         }
         List<String> off = poweredOff.keySet().stream().map(LocalAgent.Spec::address).toList();
-        return addresses(first, next - 1).stream().filter(address -> !off.contains(address)).toList();
+        // The first instances are launched together.
+        int newest = Math.max(next, first + scenario.servers()) - 1;
+        return addresses(first, newest).stream().filter(address -> !off.contains(address)).toList();
     }
 
     boolean hasHooks() {

@@ -29,6 +29,7 @@ final class Writes implements AutoCloseable {
     private final List<Thread> threads;
     private volatile boolean awaitsReadiness;
     private volatile boolean over;
+    private volatile Duration pause = Duration.ofMillis(50);
     private long last = System.nanoTime();
     private long longest;
 
@@ -56,7 +57,7 @@ final class Writes implements AutoCloseable {
                     acknowledge();
                 }
                 // The pace of the load, not a wait for something.
-                Thread.sleep(50);
+                Thread.sleep(pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -91,6 +92,11 @@ final class Writes implements AutoCloseable {
         } catch (AssertionError e) {
             return false;
         }
+    }
+
+    /// Sets the time between two writes of a thread.
+    void pace(Duration between) {
+        pause = between;
     }
 
     /// Leaves out servers that aren't ready from now on, as those must who depend on the data.

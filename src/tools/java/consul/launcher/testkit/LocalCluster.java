@@ -268,7 +268,16 @@ public final class LocalCluster implements AutoCloseable {
 
     /// Runs a line of shell in the agent's place, as a health check of the type `CMD-SHELL` is run.
     public Running.Finished shell(LocalAgent agent, String line) {
-        return commandOn(agent.spec(), "sh", "-c", line)
+        return runOnPath(agent, "sh", "-c", line);
+    }
+
+    /// As above. After the timeout it is killed, and so fails.
+    public Running.Finished shell(LocalAgent agent, String line, Duration timeout) {
+        return runOnPath(agent, "timeout", "--signal=KILL", timeout.toSeconds(), "sh", "-c", line);
+    }
+
+    private Running.Finished runOnPath(LocalAgent agent, Object... words) {
+        return commandOn(agent.spec(), words)
                 .with(agent.environment())
                 .before(launcherOf(agent.spec()).resolveSibling(""))
                 .run();
