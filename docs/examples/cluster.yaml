@@ -26,6 +26,12 @@ Parameters:
   InstanceType:
     Type: String
     Default: t3.small
+  RaftMultiplier:
+    Type: Number
+    MinValue: 1
+    MaxValue: 10
+    Default: 1
+    Description: Scales the time until servers replace a silent leader. Raise it if they elect without cause; see docs/availability.md
   ClientMinimumHealthyPercent:
     Type: Number
     MinValue: 0
@@ -398,6 +404,8 @@ Resources:
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
             - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
             - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
+            - Name: CONSUL_LOCAL_CONFIG
+              Value: {"Fn::Sub": '{"performance": {"raft_multiplier": ${RaftMultiplier}}}'}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 100s}
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}
