@@ -22,9 +22,9 @@ record BackoffDrill(Stage stage) {
     void play() {
         Breakpoints breakpoints = Breakpoints.install(stage);
         stage.endWrites();
-        LocalAgent founder = foundCluster();
+        LocalAgent stopped = bootstrap();
         breakpoints.arm(FaultStep.SURVEY);
-        LocalAgent server = stage.restart(founder);
+        LocalAgent server = stage.restart(stopped);
         stage.until("the server to be ready", server::isReady);
         List<ProcessHandle> consul = server.processes("consul");
 
@@ -49,13 +49,13 @@ record BackoffDrill(Stage stage) {
         Stage.require(server.processes("consul").equals(consul), "Consul was never restarted");
     }
 
-    /// A founder needs its survey to become ready, so only its next start meets the fault. Returns it stopped.
-    private LocalAgent foundCluster() {
-        LocalAgent founder = stage.launch();
-        stage.until("the founder to be ready", founder::isReady);
-        founder.stop();
-        Unchecked.io(() -> Files.deleteIfExists(stage.launcherFile(founder, "ledger")));
-        return founder;
+    /// The bootstrap needs an operator, so only the server's next start meets the fault. Returns it stopped.
+    private LocalAgent bootstrap() {
+        LocalAgent server = stage.launch();
+        stage.until("the server to be ready", server::isReady);
+        server.stop();
+        Unchecked.io(() -> Files.deleteIfExists(stage.launcherFile(server, "ledger")));
+        return server;
     }
 
     private Duration killAndAwaitNext(Held held) {

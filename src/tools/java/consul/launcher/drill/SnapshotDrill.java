@@ -93,7 +93,7 @@ final class SnapshotDrill implements AutoCloseable {
     }
 
     /// The first new server joins the last old one, which has no quorum any more. From then on gossip has dead servers,
-    /// which Consul would take for founders of the new cluster.
+    /// which Consul would count for the bootstrap of the new cluster.
     private void restoredInTurn(int kept) {
         List<LocalAgent> old = stage.servers();
         old.subList(0, 2).forEach(agent -> stage.lose(agent, "terminate"));
@@ -163,24 +163,20 @@ final class SnapshotDrill implements AutoCloseable {
     }
 
     private void shared() {
-        // A snapshot after the second cluster's start would block its restore for another reason.
+        // A snapshot after another cluster's start would block its restore for another reason.
         stage.set("CONSUL_SNAPSHOT_INTERVAL", "1h");
         stage.form(3);
         stage.until("a snapshot", () -> !snapshots().isEmpty());
-        List<LocalAgent> others = stage.startOthers();
-        stage.awaitAnyLog(others, "another cluster may still add to these snapshots");
+        List<List<LocalAgent>> rivals = List.of(stage.startOthers(), stage.startOthers());
+        // The old instances end only when both new clusters have written their claims.
+        rivals.forEach(rival -> stage.awaitAnyLog(rival, "another cluster may still add to these snapshots"));
 
-        // The lost instances end only when both new clusters have written their claims.
-        List<LocalAgent> lost = stage.servers();
-        lost.forEach(agent -> stage.lose(agent, "stop"));
-        LocalAgent third = replaceAll();
-        stage.awaitAnyLog("an instance that could hold the lost data is stopped");
-        lost.forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitAnyLog("another new cluster wants to restore the same snapshots");
-        stage.awaitAnyLog(others, "another new cluster wants to restore the same snapshots");
+        terminateAll();
+        rivals.forEach(rival -> stage.awaitAnyLog(rival, "another new cluster wants to restore the same snapshots"));
         boolean isRestored =
                 stage.cluster().agents().stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
-        Stage.require(!isRestored && !third.isReady(), "nothing is restored");
+        Stage.require(!isRestored, "nothing is restored");
+        Stage.require(rivals.stream().flatMap(List::stream).noneMatch(LocalAgent::isReady), "nobody is ready");
     }
 
     /// Returns how many acknowledged writes the newest snapshot has at least.

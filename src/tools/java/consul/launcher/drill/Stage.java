@@ -41,9 +41,10 @@ final class Stage implements AutoCloseable {
     private static final int FIRST = 11;
     private static final int LAST = 29;
     private static final int FIRST_CLIENT = 41;
-    private static final int OTHER = 51;
+    private static final int FIRST_OTHER = 51;
 
     private static final String GROUP = "servers";
+    private static final String GROUP_WITHOUT_HOOKS = "plain-servers";
 
     /// Consul's own.
     private static final int DEFAULT_RAFT_MULTIPLIER = 5;
@@ -70,6 +71,7 @@ final class Stage implements AutoCloseable {
     private volatile String configuration = "";
     private int nextClient = FIRST_CLIENT;
     private boolean joinsOthers = true;
+    private int nextOther = FIRST_OTHER;
     private int next = FIRST;
     private int raftMultiplier;
 
@@ -254,13 +256,8 @@ final class Stage implements AutoCloseable {
         if (Scenario.alarms().contains(scenario)) {
             spec = spec.inZone("eu-central-1" + "abc".charAt(number % 3));
         }
-        if (replaces) {
-            cluster.ec2()
-                    .command(
-                            "launch",
-                            "id=" + spec.id() + ",address=" + spec.address()
-                                    + ",tag:Role=consul,tag:aws:autoscaling:groupName=" + GROUP);
-        }
+        String group = "tag:aws:autoscaling:groupName=" + (replaces ? GROUP : GROUP_WITHOUT_HOOKS);
+        cluster.ec2().command("launch", "id=%s,address=%s,zone=%s,tag:Role=consul,%s".formatted(spec.id(), spec.address(), spec.zone(), group));
         if ((number + run.repetition()) % 2 == 0 && run.otherLauncher().isPresent()) {
             cluster.useLauncher(spec, run.otherLauncher().get());
             note(spec.id() + " gets the other revision");
@@ -289,14 +286,17 @@ final class Stage implements AutoCloseable {
         return start(spec, ofTask, FIRST, LAST);
     }
 
-    /// Starts three servers of another cluster, whose instances have another tag.
+    /// Starts three servers of another cluster, whose instances have a tag of their own.
     List<LocalAgent> startOthers() {
-        set("TAG_VALUE", "other");
+        int first = nextOther;
+        nextOther += 3;
+        String tag = "other-" + first;
+        set("TAG_VALUE", tag);
         List<LocalAgent> others = new ArrayList<>();
-        for (int number = OTHER; number < OTHER + 3; number++) {
+        for (int number = first; number < nextOther; number++) {
             LocalAgent.Spec spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
-            cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=other");
-            others.add(start(spec, Map.of(), OTHER, OTHER + 2));
+            cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=" + tag);
+            others.add(start(spec, Map.of(), first, nextOther - 1));
         }
         set("TAG_VALUE", "consul");
         note("launched three servers of another cluster");

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Losses in which a disk is full, instances hang, or the survivor is away or about to end.
 record UntidyDrill(Stage stage) {
@@ -16,8 +15,11 @@ record UntidyDrill(Stage stage) {
     private static final String TOO_LARGE = "more acknowledged writes may be lost than is allowed";
     private static final Pattern BOUND = Pattern.compile("loss: at most (\\d+) s");
 
-    /// Longer than the 63 s after which blank servers take an unreachable one for blank.
+    /// Longer than the 63 s after which Consul takes a server that refuses connections for one without peers.
     private static final Duration ABSENCE = Duration.ofSeconds(80);
+
+    /// Longer than the 2 minutes for which a bootstrap waits for an instance that is no server.
+    private static final Duration LONG_ABSENCE = Duration.ofSeconds(140);
 
     /// The termination hook's 120 s, and EC2's time to say `terminated`.
     private static final int HELD_SECONDS = 180;
@@ -100,17 +102,11 @@ record UntidyDrill(Stage stage) {
 
         survivor.kill();
         LocalAgent second = stage.launch();
-        stage.letPass(ABSENCE);
-        stage.figure(
-                "replacements with a leader",
-                Stream.of(first, second)
-                        .filter(agent -> agent.leader().isPresent())
-                        .count(),
-                0);
+        stage.requireNoLeader(List.of(first, second), ABSENCE);
         requireRecovery(stage.restart(survivor));
     }
 
-    /// Three blank servers found a cluster while the survivor's instance is stopped.
+    /// Enough servers for a new cluster are launched while the survivor's instance is stopped.
     private void emptyCluster() {
         stage.endWrites();
         LocalAgent survivor = stage.servers().getFirst();
@@ -121,22 +117,11 @@ record UntidyDrill(Stage stage) {
         stage.until("its snapshot", () -> Files.exists(kept));
         stage.cluster().consul().command("snapshot", "inspect", kept).run().exits(0);
         stage.lose(survivor, "stop");
-        List<LocalAgent> founders = List.of(stage.launch(), stage.launch(), stage.launch());
-        stage.letPass(Duration.ofSeconds(60));
-        Stage.require(founders.getFirst().leader().isPresent(), "the blank servers have founded a cluster");
-        Stage.require(founders.stream().noneMatch(LocalAgent::isReady), "the empty cluster isn't ready");
+        List<LocalAgent> replacements = List.of(stage.launch(), stage.launch(), stage.launch());
+        stage.requireNoLeader(replacements, LONG_ABSENCE);
         stage.awaitAnyLog(survivor.spec().id() + " may hold the data");
 
-        LocalAgent refused = stage.restart(survivor);
-        refused.process().await().exits(1);
-        stage.awaitLog(refused, "which that leader would replace");
-
-        // The steps of docs/recovery.md.
-        founders.forEach(agent -> stage.lose(agent, "terminate"));
-        LocalAgent again = stage.restart(refused);
-        stage.launch();
-        stage.launch();
-        requireRecovery(again);
+        requireRecovery(stage.restart(survivor));
     }
 
     private void lastCopy() {
@@ -156,7 +141,7 @@ record UntidyDrill(Stage stage) {
     }
 
     private void requireRecovery(LocalAgent survivor) {
-        stage.awaitVoters(survivor, 3);
+        stage.awaitVoters(survivor, stage.servers().size());
         requireData();
     }
 
