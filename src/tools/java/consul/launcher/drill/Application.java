@@ -28,8 +28,7 @@ final class Application implements AutoCloseable {
     /// @param address where its checks are answered
     Application(LocalAgent client, String address) {
         this.client = client.as("");
-        this.server = Unchecked.io(
-                () -> HttpServer.create(new InetSocketAddress(address, 0), 0));
+        this.server = Unchecked.io(() -> HttpServer.create(new InetSocketAddress(address, 0), 0));
         serve(steady(), () -> true);
         serve(failing(), () -> failedAt.equals(Instant.MAX));
         server.start();

@@ -65,7 +65,8 @@ record FailoverDrill(Stage stage) {
     /// Raft's term, which each election raises.
     private long term() {
         String self = stage.servers().getFirst().get("/v1/agent/self").orElseThrow();
-        return Long.parseLong(TERM.matcher(self).results().findFirst().orElseThrow().group(1));
+        return Long.parseLong(
+                TERM.matcher(self).results().findFirst().orElseThrow().group(1));
     }
 
     private void writeOnBusyProcessors(LocalAgent client) {
@@ -102,7 +103,10 @@ record FailoverDrill(Stage stage) {
         // Autopilot answers with status 429 while a server is behind or out of contact.
         stage.until(
                 "healthy servers",
-                () -> stage.servers().getFirst().get("/v1/operator/autopilot/health").isPresent());
+                () -> stage.servers()
+                        .getFirst()
+                        .get("/v1/operator/autopilot/health")
+                        .isPresent());
         LocalCluster.until("a write through the client", () -> write(client));
     }
 

@@ -29,12 +29,14 @@ record FirstLeaderDrill(Stage stage) {
         stage.figure("first leader", Spread.of(own));
         if (!other.isEmpty()) {
             stage.figure("with the other revision", Spread.of(other));
-            stage.figure("later by", Spread.of(own).median().minus(Spread.of(other).median()), LONGEST_DELAY);
+            stage.figure(
+                    "later by", Spread.of(own).median().minus(Spread.of(other).median()), LONGEST_DELAY);
         }
     }
 
     private Duration measure(Path launcher, String name) {
-        List<String> addresses = IntStream.rangeClosed(11, 13).mapToObj(stage::address).toList();
+        List<String> addresses =
+                IntStream.rangeClosed(11, 13).mapToObj(stage::address).toList();
         Path directory = stage.cluster().share(name);
         try (LocalCluster cluster = new LocalCluster(launcher, stage.cluster().consul(), directory, addresses)) {
             List<LocalAgent.Spec> instances = addresses.stream()

@@ -119,7 +119,8 @@ public final class Main {
     }
 
     /// Plays several at once, since each mostly waits.
-    private static Map<Run, String> playAll(List<Run> runs, int atOnce, Path launcher, RealConsul consul, Path directory) {
+    private static Map<Run, String> playAll(
+            List<Run> runs, int atOnce, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
         // Their figures are mostly the start of a process, which must not compete with those of other clusters.
         Set<Scenario> timed = Set.of(Scenario.SECURE, Scenario.ECS_STANDBY, Scenario.FIRST_LEADER);

@@ -32,7 +32,8 @@ record PartitionDrill(Stage stage) {
 
     private void partition() {
         LocalAgent survivor = stage.servers().getFirst();
-        List<Cut> cuts = stage.servers().subList(1, 3).stream().map(stage::cutOff).toList();
+        List<Cut> cuts =
+                stage.servers().subList(1, 3).stream().map(stage::cutOff).toList();
         stage.awaitLog(survivor, "a voter's instance is running: this looks like a partition");
         cuts.forEach(Cut::heal);
         stage.awaitLeader(survivor);
@@ -64,7 +65,8 @@ record PartitionDrill(Stage stage) {
         List<LocalAgent> others =
                 stage.servers().stream().filter(server -> server != away).toList();
         others.forEach(server -> stage.until(
-                "gossip to miss " + away, () -> !server.living().contains(away.spec().id())));
+                "gossip to miss " + away,
+                () -> !server.living().contains(away.spec().id())));
         stage.letPass(AUTOPILOT_TIME);
         stage.figure("voters during the cut", others.getFirst().voters().size());
         stage.lose(others.getLast(), "terminate");

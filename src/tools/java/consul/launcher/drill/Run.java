@@ -32,7 +32,13 @@ record Run(
 
     /// As arguments of a command.
     List<Object> words() {
-        return List.of(scenario, repetition, defaults, hooks, seed, otherLauncher.stream().toList());
+        return List.of(
+                scenario,
+                repetition,
+                defaults,
+                hooks,
+                seed,
+                otherLauncher.stream().toList());
     }
 
     String label() {

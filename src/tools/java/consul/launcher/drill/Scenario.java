@@ -162,7 +162,16 @@ enum Scenario {
 
     /// Whether each instance needs a network namespace.
     boolean cutsNetwork() {
-        return EnumSet.of(PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS, CLIENT_TASKS, HISTORY, FAILOVER_1, FAILOVER_2, FAILOVER_5).contains(this);
+        return EnumSet.of(
+                        PARTITION,
+                        GOSSIP_ONLY,
+                        CUT_THEN_LOSS,
+                        CLIENT_TASKS,
+                        HISTORY,
+                        FAILOVER_1,
+                        FAILOVER_2,
+                        FAILOVER_5)
+                .contains(this);
     }
 
     /// Variables of every launcher, instead of the usual ones.

@@ -14,7 +14,8 @@ record Spread(Duration shortest, Duration median, Duration longest) {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%.1f s (%.1f to %.1f)", seconds(median), seconds(shortest), seconds(longest));
+        return String.format(
+                Locale.ROOT, "%.1f s (%.1f to %.1f)", seconds(median), seconds(shortest), seconds(longest));
     }
 
     private static double seconds(Duration time) {

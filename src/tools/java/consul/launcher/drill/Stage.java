@@ -257,7 +257,11 @@ final class Stage implements AutoCloseable {
             spec = spec.inZone("eu-central-1" + "abc".charAt(number % 3));
         }
         String group = "tag:aws:autoscaling:groupName=" + (replaces ? GROUP : GROUP_WITHOUT_HOOKS);
-        cluster.ec2().command("launch", "id=%s,address=%s,zone=%s,tag:Role=consul,%s".formatted(spec.id(), spec.address(), spec.zone(), group));
+        cluster.ec2()
+                .command(
+                        "launch",
+                        "id=%s,address=%s,zone=%s,tag:Role=consul,%s"
+                                .formatted(spec.id(), spec.address(), spec.zone(), group));
         if ((number + run.repetition()) % 2 == 0 && run.otherLauncher().isPresent()) {
             cluster.useLauncher(spec, run.otherLauncher().get());
             note(spec.id() + " gets the other revision");
@@ -304,9 +308,7 @@ final class Stage implements AutoCloseable {
     }
 
     private LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask, int first, int last) {
-        Map<String, String> all = cluster.variables(
-                configuration + performance(),
-                joinAddresses(spec, first, last));
+        Map<String, String> all = cluster.variables(configuration + performance(), joinAddresses(spec, first, last));
         all.putAll(Map.of(
                 // Several agents run here.
                 "CONSUL_HTTP_ADDR", spec.address() + ":8500",
@@ -339,10 +341,13 @@ final class Stage implements AutoCloseable {
         if (network.isEmpty()) {
             return addresses(first, last);
         }
-        List<String> off = poweredOff.keySet().stream().map(LocalAgent.Spec::address).toList();
+        List<String> off =
+                poweredOff.keySet().stream().map(LocalAgent.Spec::address).toList();
         // The first instances are launched together.
         int newest = Math.max(next, first + scenario.servers()) - 1;
-        return addresses(first, newest).stream().filter(address -> !off.contains(address)).toList();
+        return addresses(first, newest).stream()
+                .filter(address -> !off.contains(address))
+                .toList();
     }
 
     boolean hasHooks() {

@@ -147,7 +147,10 @@ public final class LocalAgent {
 
     /// The addresses of the voters in its own raft configuration; none while it doesn't answer.
     public List<String> voters() {
-        return raftServers().stream().filter(RaftServer::isVoter).map(RaftServer::address).toList();
+        return raftServers().stream()
+                .filter(RaftServer::isVoter)
+                .map(RaftServer::address)
+                .toList();
     }
 
     /// A member of the cluster as an agent sees it.
