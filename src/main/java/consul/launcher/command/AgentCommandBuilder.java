@@ -10,6 +10,7 @@ import static consul.launcher.config.ConsulOption.DISCOVERY_MAX_STALE;
 import static consul.launcher.config.ConsulOption.DNS_CACHE;
 import static consul.launcher.config.ConsulOption.LEAVE_ON_TERMINATE;
 import static consul.launcher.config.ConsulOption.MAX_CONNECTIONS;
+import static consul.launcher.config.ConsulOption.MIN_QUORUM;
 import static consul.launcher.config.ConsulOption.NODE;
 import static consul.launcher.config.ConsulOption.NODE_ID;
 import static consul.launcher.config.ConsulOption.RECONNECT_TIMEOUT;
@@ -55,6 +56,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
     private List<FlagRule> rules() {
         var role = new RoleFlags(agent);
         var node = new NodeFlags(agent, identity, host, keptName(), diagnostics);
+        var meta = new NodeMetaFlags(agent, identity, diagnostics);
         var network = new NetworkFlags(agent, identity, host, diagnostics);
         var join = new JoinFlags(agent, identity, network.advertisedAddress(), host.foundServers(), diagnostics);
         var lookups = new LookupFlags(agent, host, diagnostics);
@@ -63,6 +65,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(role::ui).unless(UI),
                 automatic(role::uiOfServer).unless(UI),
                 requested(role::bootstrapExpect).unless(BOOTSTRAP_EXPECT),
+                automatic(role::minQuorum).unless(MIN_QUORUM),
                 automatic(node::name).unless(NODE).thenNote("-node from metadata not passed"),
                 automatic(node::id).unless(NODE, NODE_ID, DISABLE_HOST_NODE_ID),
                 automatic(network::advertise).unless(ADVERTISE).thenNote("-advertise from metadata not passed"),
@@ -71,7 +74,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(join::byFoundServers),
                 automatic(join::retryInterval).unless(RETRY_INTERVAL, RETRY_MAX),
                 automatic(network::client).unless(CLIENT).thenNote("-client=0.0.0.0 by default not passed"),
-                automatic(node::meta),
+                automatic(meta::all),
                 requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
                 requested(lookups::dnsCache).unless(DNS_CACHE),
                 requested(lookups::blockingQueries).unless(STREAMING),

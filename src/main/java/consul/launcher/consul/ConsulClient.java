@@ -168,6 +168,12 @@ public final class ConsulClient {
         return enabled instanceof Ok(JsonNode value) && value.isBoolean() && !value.booleanValue();
     }
 
+    /// Whether the agent says that it has `dns_config.use_cache`.
+    public boolean cachesDns() {
+        ApiAnswer<JsonNode> enabled = transport.json(SELF, json -> json.at("/DebugConfig/DNSUseCache"));
+        return enabled instanceof Ok(JsonNode value) && value.booleanValue();
+    }
+
     /// Which of these rules the token lacks; none where ACLs are off. A token that Consul doesn't know is `Denied`.
     /// Uses the endpoint of Consul's own UI, which checks rules without any effect and logs no lacking one.
     ///
@@ -218,6 +224,12 @@ public final class ConsulClient {
                 .needing(AclRule.OPERATOR_READ)
                 .accepting(429); // a server is unhealthy
         return transport.json(request, AutopilotServer::list);
+    }
+
+    /// Autopilot's `min_quorum`, as the cluster's state has it.
+    public ApiAnswer<Long> minQuorum() {
+        ApiRequest request = get("/v1/operator/autopilot/configuration").needing(AclRule.OPERATOR_READ);
+        return transport.json(request, json -> Json.number(json, "MinQuorum"));
     }
 
     /// Joins the agent to another. Never give it its own address: that counts as a success.

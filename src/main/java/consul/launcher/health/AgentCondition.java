@@ -8,7 +8,8 @@ public enum AgentCondition {
     /// As with a full or stalled disk, and while a new server gets the cluster's data.
     LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, check its disk"),
 
-    FOUNDING("this cluster is new, and it isn't known yet whether another instance holds the data of an earlier one"),
+    /// Its state is a mix of two clusters, which neither a restart nor the leader repairs.
+    LOG_DIVERGED("this server's raft log is another cluster's: see its log"),
 
     NOT_VOTING("this server is no healthy voter yet"),
 
@@ -19,11 +20,19 @@ public enum AgentCondition {
     /// The server has raft state, and too few of its voters are left for a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),
 
+    /// The server has raft state and reaches too few voters, but they may have a leader without it.
+    CUT_OFF("this server can't reach the other voters, though EC2 says that their instances run: check the security"
+            + " group, and the ports 8300, 8301 and 8500"),
+
     /// It isn't ready, and nothing shows that the fault is its own.
     WAITING("the agent isn't ready: see 'consul-launcher ready'"),
 
     LOCKED_OUT("the agent is locked out of its cluster: check its certificate, its gossip key and the ports"
             + " 8300 and 8301"),
+
+    /// A client is locked out, and all servers were lost: the new cluster has a certificate authority of its own.
+    SERVERS_REPLACED("all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
+            + " is restored: see \"Waiting\" in the runbook"),
 
     /// As while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API takes no connection"),

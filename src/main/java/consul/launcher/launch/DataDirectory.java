@@ -1,5 +1,9 @@
 package consul.launcher.launch;
 
+import consul.launcher.datadir.BootstrapMark;
+import consul.launcher.datadir.DivergedMark;
+import consul.launcher.datadir.CompleteMark;
+import consul.launcher.datadir.StoredNode;
 import consul.launcher.consul.AgentSelf;
 import consul.launcher.container.DataDirectoryLock;
 import consul.launcher.container.RaftStoreLock;

@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.protocol.Duty;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
@@ -22,7 +23,6 @@ final class ReadinessPoll {
 
     private final WatchedAgent agent;
     private final ReadyFile file;
-    private final FoundingWait founding;
     private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
@@ -38,16 +38,15 @@ final class ReadinessPoll {
     ReadinessPoll(WatchedAgent agent, ReadyFile file, Log log) {
         this.agent = agent;
         this.file = file;
-        this.founding = new FoundingWait(agent, log);
         NewServerMark mark = new NewServerMark(agent.files().data());
         this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }
 
-    /// @param isLogBehind whether this server's raft log is far behind the leader's
-    void poll(AgentStatus status, boolean isLogBehind) {
-        obstacle = status.hasLeader() ? findObstacle(isLogBehind) : Optional.empty();
+    /// @param faultOfLog why this server's raft log is unfit to answer from
+    void poll(AgentStatus status, Optional<AgentCondition> faultOfLog) {
+        obstacle = status.hasLeader() ? faultOfLog : Optional.empty();
         String leader = status.knownLeader().orElse("");
         if (ready || !leader.equals(lastLeader)) {
             backoff.reset();
@@ -90,14 +89,6 @@ final class ReadinessPoll {
         writeFile();
     }
 
-    private Optional<AgentCondition> findObstacle(boolean isLogBehind) {
-        founding.poll();
-        if (isLogBehind) {
-            return Optional.of(AgentCondition.LOG_BEHIND);
-        }
-        return founding.isOver() ? Optional.empty() : Optional.of(AgentCondition.FOUNDING);
-    }
-
     private boolean check(AgentStatus status) {
         if (!status.hasLeader()) {
             restore.pollWithoutLeader();
@@ -114,7 +105,14 @@ final class ReadinessPoll {
             changes.info("not ready: " + obstacle.get().text());
             return false;
         }
-        return reaches(status.knownLeader().orElseThrow()) && !isClientBeforeRestore();
+        String leader = status.knownLeader().orElseThrow();
+        return reaches(leader) && !hasChangedLeader(leader) && !isClientBeforeRestore();
+    }
+
+    /// A read can wait for the next leader, with whose log this server's hasn't been compared yet.
+    private boolean hasChangedLeader(String leader) {
+        boolean comparesLogs = agent.profile().has(Duty.QUORUM);
+        return !ready && comparesLogs && !agent.client().status().knownLeader().equals(Optional.of(leader));
     }
 
     /// A ready client needn't ask again once it got an answer: it loses its leader before it gets to a new cluster.

@@ -60,6 +60,16 @@ final class StartGateTest {
     }
 
     @Test
+    void forgetsTheOtherClusterWhenTheDataIsGivenUp() throws IOException {
+        assertTrue(refusesBeside(server("x", "Leader", 10, "x", "y", "z")));
+
+        gate.forgetEarlierLog();
+        recordCommitted();
+
+        assertFalse(refusesBeside(server("x", "Leader", 120, "x", "y", "z")));
+    }
+
+    @Test
     void goesOnRefusingTheSameClusterWhileItsServersAreReplaced() throws IOException {
         List<AgentReport> founders =
                 List.of(server("x", "Leader", 10, "x", "y"), server("y", "Follower", 10, "x", "y"));
@@ -77,15 +87,6 @@ final class StartGateTest {
         assertFalse(refusesBeside(server("b", "Leader", 130, "a", "b", "x")));
     }
 
-    @Test
-    void forgetsTheOtherClusterWhenTheDataIsGivenUp() throws IOException {
-        assertTrue(refusesBeside(server("x", "Leader", 10, "x", "y", "z")));
-
-        gate.admitBlank();
-        recordCommitted();
-
-        assertFalse(refusesBeside(server("x", "Leader", 120, "x", "y", "z")));
-    }
 
     @Test
     void refusesAlsoIfItCannotRecordThat() throws IOException {

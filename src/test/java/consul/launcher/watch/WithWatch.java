@@ -8,6 +8,7 @@ import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Feature;
 import consul.launcher.metadata.TerminationNotices;
@@ -124,6 +125,11 @@ abstract class WithWatch {
             public void resume() {
                 throw new AssertionError("nobody starts it");
             }
+
+            @Override
+            public void resumeWithout(String word) {
+                resume();
+            }
         };
         watch.started(
                 () -> {
@@ -147,8 +153,10 @@ abstract class WithWatch {
                 Optional.empty(),
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                 Optional.empty(),
+                /* defersBootstrap= */ false,
                 awaitsRestore,
-                new ConsulPause(control, files, log.log()),
+                () -> new ServerSearch(List.of(), List.of()),
+                new ConsulPause(control, files, () -> now, log.log()),
                 operators,
                 () -> now);
     }

@@ -1,11 +1,14 @@
 package consul.launcher.cli.doctor;
 
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Readiness;
 import consul.launcher.context.AgentLocator;
+import consul.launcher.health.AgentCondition;
+import consul.launcher.health.ConditionProbe;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.tls.TlsException;
@@ -18,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
-public record AgentExam(Settings settings, AgentRole role, DoctorReport report) {
+///
+/// @param tagged EC2's list of the instances with the servers' tag
+public record AgentExam(Settings settings, AgentRole role, DescribeInstancesResult tagged, DoctorReport report) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -43,6 +48,9 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
         ApiAnswer<String> answer = agent.leader();
+        if (answer.toOptional().orElse("").isEmpty() && reportRefusedClient(agent)) {
+            return;
+        }
         if (!(answer instanceof ApiAnswer.Ok(String leader))) {
             report.problem(
                     "agent",
@@ -78,11 +86,42 @@ public record AgentExam(Settings settings, AgentRole role, DoctorReport report) 
             return;
         }
         report.ok("leader", leader);
-        servers.checkCount();
-        new ClusterExam(agent, report).run(role, settings);
+        servers.checkCount(clusterSize());
+        new ClusterExam(agent, tagged, report).run(role, settings);
         if (agents.size() == 1) {
+            checkAutopilot(agent, agents.getFirst());
             checkServices(agent, agents.getFirst());
         }
+    }
+
+    /// A client that its servers refuse tries them for 7 s, and so seems to hang.
+    ///
+    /// @return whether this is such a client
+    private boolean reportRefusedClient(ConsulClient agent) {
+        if (role != AgentRole.CLIENT) {
+            return false;
+        }
+        AgentCondition condition = new ConditionProbe(role, agent).ofClientWithoutLeader();
+        if (condition == AgentCondition.WAITING) {
+            return false;
+        }
+        report.ok("agent", "answers at " + agent.address());
+        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
+        if (!servers.checkCertificates(Instant.now())) {
+            report.problem("leader", condition.text());
+        }
+        return true;
+    }
+
+    private void checkAutopilot(ConsulClient agent, List<String> arguments) {
+        if (role == AgentRole.SERVER && clusterSize() > 0) {
+            new AutopilotExam(agent, report).run(clusterSize(), ExplicitSettings.of(arguments));
+        }
+    }
+
+    /// 0 if it isn't known.
+    private int clusterSize() {
+        return settings.agent().bootstrapExpect().orElse(0);
     }
 
     private void checkServices(ConsulClient agent, List<String> arguments) {
