@@ -24,12 +24,14 @@ enum Scenario {
     FULL_DISK("a follower's disk is full for a while, then the others are terminated: the stated loss is true"),
     HUNG("2 servers hang, and a hook holds their instances: recovered with the templates' limit"),
     SURVIVOR_AWAY("2 terminated, and the survivor is down while the second replacement joins: its data stays"),
-    EMPTY_CLUSTER("2 terminated, the third stopped, and 3 blank servers found a cluster: the data stays"),
+    EMPTY_CLUSTER("2 terminated, the third stopped, and 3 replacements: they wait for it, and the data stays"),
     LAST_COPY("2 terminated, and the third is about to be: it recovers, and hands the data on"),
     RESTARTED("3 servers, 2 terminated, and the task of the third is restarted meanwhile: recovered nevertheless"),
     KILLED("3 servers, 2 terminated, and the launcher of the third is killed in the midst of the recovery"),
     STOPPED("3 servers, 2 stopped: they may come back, so nothing is done, and they do"),
     PARTITION("3 servers, 2 cut off, EC2 says running: nothing is done, and they come back"),
+    GOSSIP_ONLY("2 terminated, and their replacements reach the survivor only by gossip: they wait for it"),
+    CUT_THEN_LOSS("a server is cut off, another is terminated, and the first returns: a leader at once"),
     API_DOWN("3 servers, 2 terminated while the EC2 API is denied, then down: nothing is done until it answers"),
     ALL_REPLACED("3 servers, all terminated and replaced: nobody holds the data, and nothing is done"),
     NEWCOMER("3 servers, all terminated just after the first replacement joined: it goes on with their data"),
@@ -58,7 +60,7 @@ enum Scenario {
     STORE_DOWN("the same while the store is down: nobody is ready until it is back"),
     TORN_SNAPSHOT("the same, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
-    SHARED_STORE("a second cluster has the same store: neither gets the snapshots of the lost one"),
+    SHARED_STORE("two new clusters have the store of a lost one: neither gets its snapshots"),
     SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
     SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
     SECURE_MAJORITY("with ACLs and TLS, 2 of 3 servers are terminated and replaced"),
@@ -90,6 +92,10 @@ enum Scenario {
     RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
     HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated"),
+    FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
+    FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
+    FAILOVER_2("the same with raft_multiplier 2"),
+    FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
     ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
     ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
     ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
@@ -155,12 +161,26 @@ enum Scenario {
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
+    /// Whether each instance needs a network namespace.
+    boolean cutsNetwork() {
+        return EnumSet.of(
+                        PARTITION,
+                        GOSSIP_ONLY,
+                        CUT_THEN_LOSS,
+                        CLIENT_TASKS,
+                        HISTORY,
+                        FAILOVER_1,
+                        FAILOVER_2,
+                        FAILOVER_5)
+                .contains(this);
+    }
+
     /// Variables of every launcher, instead of the usual ones.
     Map<String, String> variables() {
         return switch (this) {
             case LATE -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5s");
             case FULL_DISK -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "30s");
-            case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
+            case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, GOSSIP_ONLY -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
             case LAST_COPY -> Map.of("CONSUL_QUORUM_RECOVERY", "auto");
             case FIVE_BY_HAND -> Map.of("CONSUL_QUORUM_RECOVERY", "advise");
             default -> Map.of();
@@ -168,10 +188,18 @@ enum Scenario {
     }
 
     void play(Stage stage) {
-        if (this == HISTORY) {
-            new HistoryDrill(stage).play();
-            return;
+        switch (this) {
+            case HISTORY -> new HistoryDrill(stage).play();
+            case FIRST_LEADER -> new FirstLeaderDrill(stage).play();
+            case FAILOVER_1 -> new FailoverDrill(stage).play(1);
+            case FAILOVER_2 -> new FailoverDrill(stage).play(2);
+            case FAILOVER_5 -> new FailoverDrill(stage).play(5);
+            default -> playOfGroup(stage);
         }
+    }
+
+    /// One of those that an option of the drill selects together.
+    private void playOfGroup(Stage stage) {
         if (alarms().contains(this)) {
             new AlarmDrill(stage).play(this);
             return;
@@ -194,6 +222,7 @@ enum Scenario {
             case OWN_NAMES -> new OwnNamesDrill(stage).play();
             case CLIENT_TASKS -> new ClientDrill(stage).play();
             case LATE, FULL_DISK, HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, LAST_COPY -> new UntidyDrill(stage).play(this);
+            case PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS -> new PartitionDrill(stage).play(this);
             case LARGE_VALUE -> new LargeValueDrill(stage).play();
             case ROLLING_RESTART -> new RollingRestart(stage).play();
             case MOVE, MOVE_FIVE -> new Move(stage).toLauncher();
@@ -230,7 +259,6 @@ enum Scenario {
             case RESTARTED -> restarted(stage);
             case KILLED -> killed(stage);
             case STOPPED -> stopped(stage);
-            case PARTITION -> partition(stage);
             case API_DOWN -> apiDown(stage);
             case ALL_REPLACED -> allReplaced(stage);
             case NEWCOMER -> newcomer(stage);
@@ -262,11 +290,7 @@ enum Scenario {
     }
 
     private static void leaderSurvives(Stage stage) {
-        String leader = stage.servers().getFirst().leader().orElseThrow();
-        LocalAgent survivor = stage.servers().stream()
-                .filter(agent -> leader.equals(agent.spec().address() + ":8300"))
-                .findFirst()
-                .orElseThrow();
+        LocalAgent survivor = stage.leader();
         recovered(stage, survivor, loseOthers(stage, survivor));
         Stage.require(stage.applied() == 1, "one plan was applied");
     }
@@ -297,16 +321,6 @@ enum Scenario {
         others.forEach(agent -> stage.lose(agent, "stop"));
         stage.awaitLog(survivor, "stopped or on its way down and may come back");
         others.forEach(stage::restart);
-        stage.awaitLeader(survivor);
-        requireUntouched(stage);
-    }
-
-    private static void partition(Stage stage) {
-        LocalAgent survivor = stage.servers().getFirst();
-        List<LocalAgent> others = stage.servers().subList(1, 3);
-        others.forEach(agent -> stage.freeze(agent, true));
-        stage.awaitLog(survivor, "a voter's instance is running: this looks like a partition");
-        others.forEach(agent -> stage.freeze(agent, false));
         stage.awaitLeader(survivor);
         requireUntouched(stage);
     }
@@ -473,7 +487,7 @@ enum Scenario {
         Stage.require(stage.applied() == 0, "no plan was applied");
     }
 
-    private static void requireUntouched(Stage stage) {
+    static void requireUntouched(Stage stage) {
         Stage.require(stage.lost() == 0, "no write is lost");
         requireNothingApplied(stage);
     }
