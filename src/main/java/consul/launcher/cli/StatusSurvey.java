@@ -1,13 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.metadata.IdentityLookup;
-import consul.launcher.metadata.IdentityField;
-import consul.launcher.metadata.Identity;
-import consul.launcher.operator.aws.Ec2Client;
-import consul.launcher.operator.aws.DescribeInstancesResult;
-import consul.launcher.operator.aws.AwsFailure;
-import consul.launcher.settings.FailSafe;
-import java.util.Set;
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
@@ -21,9 +13,16 @@ import consul.launcher.consul.Member;
 import consul.launcher.context.AgentLocator;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.datadir.RecoveryFiles;
+import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityField;
+import consul.launcher.metadata.IdentityLookup;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.recovery.CoverageExam;
 import consul.launcher.settings.AgentSettings;
 import consul.launcher.settings.ConsulApiSettings;
+import consul.launcher.settings.FailSafe;
 import consul.launcher.settings.RecoveryMode;
 import consul.launcher.settings.Settings;
 import consul.launcher.status.ClusterStatus;
@@ -40,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -114,7 +114,8 @@ final class StatusSurvey {
     }
 
     private Identity identity() {
-        IdentityLookup.Result result = context.metadata().find(settings.metadata().tryingOnce(), Set.of(IdentityField.REGION));
+        IdentityLookup.Result result =
+                context.metadata().find(settings.metadata().tryingOnce(), Set.of(IdentityField.REGION));
         return result instanceof IdentityLookup.Found(Identity found) ? found : Identity.unknown();
     }
 
@@ -164,7 +165,8 @@ final class StatusSurvey {
         if (agent.leader() instanceof ApiAnswer.Ok(String leader) && leader.isEmpty()) {
             return new Verdict(false, "see consul-launcher recovery status");
         }
-        CompletableFuture<DescribeInstancesResult> tagged = start(this::tagged, AwsFailure.incomplete("late"), EC2_LIMIT);
+        CompletableFuture<DescribeInstancesResult> tagged =
+                start(this::tagged, AwsFailure.incomplete("late"), EC2_LIMIT);
         ApiAnswer<List<Problem>> answer = new CoverageExam(agents, tagged::join).problems();
         if (!(answer instanceof ApiAnswer.Ok(List<Problem> problems))) {
             return new Verdict(false, "unknown: " + answer.describe());

@@ -1,10 +1,8 @@
 package consul.launcher.command;
 
-import consul.launcher.config.ExplicitSettings.Setting;
 import consul.launcher.config.Flag;
 import consul.launcher.metadata.Identity;
 import consul.launcher.variable.Sourced;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,6 @@
 package consul.launcher.datadir;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 /// The file `launcher/diverged`. It marks a server that has followed the leader of another cluster. That shows only
 /// until the leader's log has outgrown the server's own.

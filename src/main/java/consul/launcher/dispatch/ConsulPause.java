@@ -1,14 +1,14 @@
 package consul.launcher.dispatch;
 
 import consul.launcher.config.AgentArguments;
-import java.time.InstantSource;
-import java.time.Instant;
 import consul.launcher.datadir.FatalPlans;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
 import consul.launcher.process.AgentControl;
 import consul.launcher.protocol.ConsulControl;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /// Stops and starts Consul for the operator. Consul takes a plan in only if the operator asks for exactly that. In
@@ -84,7 +84,8 @@ public final class ConsulPause implements ConsulControl {
 
     /// Restarts a Consul that has tried to bootstrap for too long, so that it can only join again.
     synchronized void endOverdueBootstrap() throws IOException {
-        if (bootstrapsSince.isEmpty() || clock.instant().isBefore(bootstrapsSince.get().plus(BOOTSTRAP_ATTEMPT))) {
+        if (bootstrapsSince.isEmpty()
+                || clock.instant().isBefore(bootstrapsSince.get().plus(BOOTSTRAP_ATTEMPT))) {
             return;
         }
         log.warn("Consul hasn't bootstrapped a cluster within " + BOOTSTRAP_ATTEMPT.toSeconds() + " s, and its log"

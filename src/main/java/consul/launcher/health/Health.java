@@ -63,7 +63,14 @@ public record Health(
     public static Health withoutAgent(Instant now, Timed<Instance> instance) {
         Timed<Leader> leader = new Timed<>(Leader.UNWATCHED, now);
         return new Health(
-                now, leader, new Timed<>(Servers.UNKNOWN, now), instance, Optional.empty(), false, Optional.empty(), false);
+                now,
+                leader,
+                new Timed<>(Servers.UNKNOWN, now),
+                instance,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                false);
     }
 
     public Health withTokenMissingSince(Optional<Instant> since) {

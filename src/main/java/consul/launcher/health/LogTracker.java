@@ -1,6 +1,5 @@
 package consul.launcher.health;
 
-import consul.launcher.datadir.DivergedMark;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
@@ -8,6 +7,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.CompleteMark;
+import consul.launcher.datadir.DivergedMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Docs;
 import consul.launcher.log.Log;

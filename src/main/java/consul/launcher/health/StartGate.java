@@ -1,9 +1,8 @@
 package consul.launcher.health;
 
-import consul.launcher.datadir.DivergedMark;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.datadir.CompleteMark;
-import consul.launcher.datadir.FounderMark;
+import consul.launcher.datadir.DivergedMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Docs;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package consul.launcher.launch;
 
-import consul.launcher.datadir.BootstrapMark;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiLocation;
@@ -10,7 +9,7 @@ import consul.launcher.consul.ExpectedNode;
 import consul.launcher.context.AgentLocator;
 import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
-import consul.launcher.datadir.FounderMark;
+import consul.launcher.datadir.BootstrapMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.StoredNode;
 import consul.launcher.dispatch.ServerSearch;
@@ -19,7 +18,6 @@ import consul.launcher.plan.ConsulSearch;
 import consul.launcher.plan.LaunchPlan;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.FailSafe;
-import consul.launcher.settings.RecoveryMode;
 import consul.launcher.settings.Settings;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package consul.launcher.plan;
 
-import java.util.stream.Stream;
 import consul.launcher.advice.AgentAdvice;
 import consul.launcher.advice.DefinitionCheck;
 import consul.launcher.advice.FeatureCheck;
@@ -34,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Plans `agent …`, whose command line the launcher completes.
 final class AgentPlanner {

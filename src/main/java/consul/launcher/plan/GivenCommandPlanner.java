@@ -1,20 +1,20 @@
 package consul.launcher.plan;
 
-import consul.launcher.metadata.IdentityLookup;
-import consul.launcher.command.NodeMetaFlags;
-import consul.launcher.config.Flag;
 import consul.launcher.advice.AgentAdvice;
 import consul.launcher.advice.FeatureCheck;
 import consul.launcher.command.AgentDefinition;
 import consul.launcher.command.Diagnostics;
 import consul.launcher.command.Discovery;
+import consul.launcher.command.NodeMetaFlags;
 import consul.launcher.config.ExplicitSettings;
+import consul.launcher.config.Flag;
 import consul.launcher.container.ContainerCommand;
 import consul.launcher.container.GeneratedConfig;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupPlanner;
 import consul.launcher.context.LauncherContext;
 import consul.launcher.metadata.Identity;
+import consul.launcher.metadata.IdentityLookup;
 import consul.launcher.settings.AgentSettings;
 import consul.launcher.settings.ContainerSettings.Mode;
 import consul.launcher.settings.SecretSettings;
@@ -86,7 +86,8 @@ final class GivenCommandPlanner {
                 flags,
                 user,
                 setup.steps(),
-                ContainerPlanner.execution(user, command.added(), command.given()).followedBy(Flag.wordsOf(flags)),
+                ContainerPlanner.execution(user, command.added(), command.given())
+                        .followedBy(Flag.wordsOf(flags)),
                 identity,
                 discovery,
                 diagnostics.notes(),

@@ -1,16 +1,16 @@
 package consul.launcher.plan;
 
-import consul.launcher.variable.Origin;
-import consul.launcher.config.AgentArguments;
 import consul.launcher.command.AgentRole;
 import consul.launcher.command.Discovery;
 import consul.launcher.command.SecretMasker;
+import consul.launcher.config.AgentArguments;
 import consul.launcher.config.Flag;
 import consul.launcher.container.Privileges;
 import consul.launcher.container.SetupStep;
 import consul.launcher.metadata.Identity;
 import consul.launcher.process.ExecCommand;
 import consul.launcher.settings.ContainerSettings;
+import consul.launcher.variable.Origin;
 import consul.launcher.variable.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;

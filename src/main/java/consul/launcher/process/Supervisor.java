@@ -1,12 +1,12 @@
 package consul.launcher.process;
 
-import java.util.List;
 import consul.launcher.log.Log;
 import consul.launcher.log.ResourceLimits;
 import consul.launcher.process.SupervisorListener.Way;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package consul.launcher.protocol;
 
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
 
 /// What the operator may have the launcher do to Consul's process. Each method blocks until it is done.
 public interface ConsulControl {

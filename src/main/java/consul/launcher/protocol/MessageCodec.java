@@ -1,6 +1,5 @@
 package consul.launcher.protocol;
 
-import consul.launcher.protocol.Message.RestartToBootstrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.json.Json;
@@ -11,6 +10,7 @@ import consul.launcher.protocol.Message.Diagnosis;
 import consul.launcher.protocol.Message.Heartbeat;
 import consul.launcher.protocol.Message.Receipt;
 import consul.launcher.protocol.Message.Reply;
+import consul.launcher.protocol.Message.RestartToBootstrap;
 import consul.launcher.protocol.Message.StartConsul;
 import consul.launcher.protocol.Message.StopConsul;
 import java.time.DateTimeException;

@@ -1,13 +1,11 @@
 package consul.launcher.watch;
 
-import java.time.Instant;
-import java.util.Optional;
-import consul.launcher.dispatch.DeferredBootstrap;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.dispatch.DeferredBootstrap;
 import consul.launcher.health.Feature;
 import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;
@@ -19,6 +17,7 @@ import consul.launcher.protocol.Duty;
 import consul.launcher.time.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /// The regular poll of a supervised agent. Each step owns its state. A failure is one log line, and the next poll is
 /// the retry.
@@ -116,7 +115,8 @@ final class PollLoop {
             attempt(() -> showStateOfSnapshots(health.leader()));
         }
         boolean defersBootstrap = bootstrap.poll(health);
-        Optional<Instant> tokenMissingSince = tokens.poll(health, tracker.faultOfLog().isPresent());
+        Optional<Instant> tokenMissingSince =
+                tokens.poll(health, tracker.faultOfLog().isPresent());
         dispatch(health.withDeferredBootstrap(defersBootstrap).withTokenMissingSince(tokenMissingSince));
     }
 

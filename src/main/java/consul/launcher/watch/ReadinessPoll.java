@@ -1,6 +1,5 @@
 package consul.launcher.watch;
 
-import consul.launcher.protocol.Duty;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.ApiAnswer;
@@ -9,6 +8,7 @@ import consul.launcher.consul.RestoreNotice;
 import consul.launcher.datadir.NewServerMark;
 import consul.launcher.health.AgentCondition;
 import consul.launcher.log.Log;
+import consul.launcher.protocol.Duty;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -41,14 +41,14 @@ final class BootstrapConsulIT extends WithTaggedServers {
         startServer(1);
         awaitReady(restarted);
         assertTrue(has(restarted, "old"));
-        LocalCluster.until("the mark's end", () -> Files.notExists(restarted.data().resolve("launcher/founder")));
+        LocalCluster.until(
+                "the mark's end", () -> Files.notExists(restarted.data().resolve("launcher/founder")));
     }
 
     /// @param starts how many the server has had
     private static void awaitWaiting(LocalAgent server, int starts) {
         LocalCluster.until(
-                server::logTail,
-                () -> !server.peers().isEmpty() || server.log().split(BLOCKED, -1).length > starts);
+                server::logTail, () -> !server.peers().isEmpty() || server.log().split(BLOCKED, -1).length > starts);
         assertEquals(List.of(), server.peers(), server::logTail);
     }
 

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +37,9 @@ final class SurvivorConsulIT extends WithTaggedServers {
         String warning = "runs no agent of this cluster, and would block a quorum recovery: " + instance(5);
         Running.Finished doctor = cluster.ask(survivor, "doctor");
         assertTrue(doctor.stdout().contains(warning), doctor::stdout);
-        LocalCluster.until("a status in time", () -> cluster.ask(survivor, "status").stdout().contains(warning));
+        LocalCluster.until(
+                "a status in time",
+                () -> cluster.ask(survivor, "status").stdout().contains(warning));
 
         cluster.ec2().command("terminate", "id=" + instance(5));
         lose(servers.getLast(), "terminate");
@@ -50,11 +51,13 @@ final class SurvivorConsulIT extends WithTaggedServers {
         prepare("127.0.146.", 3, "");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
         List<LocalAgent> servers = form(3);
-        LocalCluster.until("a snapshot", () -> servers.stream().anyMatch(it -> it.log().contains("saved snapshot")));
+        LocalCluster.until(
+                "a snapshot", () -> servers.stream().anyMatch(it -> it.log().contains("saved snapshot")));
         servers.getFirst().kill();
         LocalAgent other = servers.get(1);
         write(other, "late");
-        LocalCluster.until("a newer snapshot", () -> cluster.ask(other, "snapshot", "save").exitCode() == 0);
+        LocalCluster.until(
+                "a newer snapshot", () -> cluster.ask(other, "snapshot", "save").exitCode() == 0);
         servers.subList(1, 3).forEach(server -> lose(server, "terminate"));
 
         LocalAgent survivor = startServer(1);
@@ -62,9 +65,11 @@ final class SurvivorConsulIT extends WithTaggedServers {
 
         assertTrue(survivor.log().contains("no: a snapshot is newer than the voter's log"), survivor::logTail);
         assertEquals(Optional.empty(), survivor.leader());
-        cluster.ask(survivor, "recovery", "apply", "--yes", named("recovery apply", survivor)).exits(0);
+        cluster.ask(survivor, "recovery", "apply", "--yes", named("recovery apply", survivor))
+                .exits(0);
         assertFalse(has(survivor, "late"));
-        cluster.ask(survivor, "snapshot", "restore", "--yes", named("snapshot restore", survivor)).exits(0);
+        cluster.ask(survivor, "snapshot", "restore", "--yes", named("snapshot restore", survivor))
+                .exits(0);
         LocalCluster.until("the late write", () -> has(survivor, "late"));
     }
 

@@ -39,7 +39,9 @@ abstract class WithTaggedServers {
     }
 
     private List<String> addresses(int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(number -> network + number).toList();
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> network + number)
+                .toList();
     }
 
     static String instance(int number) {
@@ -78,7 +80,8 @@ abstract class WithTaggedServers {
     }
 
     static void awaitFile(LocalAgent agent, String name) {
-        LocalCluster.until(agent::logTail, () -> agent.data().resolve(name).toFile().exists());
+        LocalCluster.until(
+                agent::logTail, () -> agent.data().resolve(name).toFile().exists());
     }
 
     static void awaitReady(LocalAgent agent) {

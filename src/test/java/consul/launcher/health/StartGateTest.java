@@ -87,7 +87,6 @@ final class StartGateTest {
         assertFalse(refusesBeside(server("b", "Leader", 130, "a", "b", "x")));
     }
 
-
     @Test
     void refusesAlsoIfItCannotRecordThat() throws IOException {
         var full = new DataFiles(files.data()) {

@@ -1,6 +1,5 @@
 package consul.launcher.watch;
 
-import java.time.InstantSource;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,6 +10,7 @@ import consul.launcher.process.AgentControl;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,7 +48,9 @@ final class DnsCachePollTest {
         };
         RecordedLog log = new RecordedLog();
         poll = new DnsCachePoll(
-                agent.open(), new ConsulPause(control, new RecoveryFiles(directory), InstantSource.system(), log.log()), log.log());
+                agent.open(),
+                new ConsulPause(control, new RecoveryFiles(directory), InstantSource.system(), log.log()),
+                log.log());
         setCache(true);
         pollWithServers(1, 2, 3);
     }

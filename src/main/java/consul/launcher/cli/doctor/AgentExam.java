@@ -1,6 +1,5 @@
 package consul.launcher.cli.doctor;
 
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.command.AgentRole;
 import consul.launcher.config.ExplicitSettings;
 import consul.launcher.consul.ApiAnswer;
@@ -9,6 +8,7 @@ import consul.launcher.consul.Readiness;
 import consul.launcher.context.AgentLocator;
 import consul.launcher.health.AgentCondition;
 import consul.launcher.health.ConditionProbe;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.settings.ConsulApiSettings;
 import consul.launcher.settings.Settings;
 import consul.launcher.tls.TlsException;

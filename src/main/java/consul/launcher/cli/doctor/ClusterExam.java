@@ -1,6 +1,5 @@
 package consul.launcher.cli.doctor;
 
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AclClient;
 import consul.launcher.consul.AclRule;
@@ -10,6 +9,7 @@ import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
 import consul.launcher.consul.Member;
 import consul.launcher.health.Feature;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.recovery.CoverageExam;
 import consul.launcher.settings.SecuritySettings;
 import consul.launcher.settings.Settings;

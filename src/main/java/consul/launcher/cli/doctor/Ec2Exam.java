@@ -79,7 +79,9 @@ public final class Ec2Exam {
                 case DescribeInstancesResult.Instances instances -> {
                     report.ok(TOPIC, "ec2:DescribeInstances is allowed at " + ec2.endpoint());
                     countRunning(tag.key() + "=" + tag.value(), instances);
-                    new BlockingInstances(instances).stopped().ifPresent(problem -> report.warning("tag", problem.line()));
+                    new BlockingInstances(instances)
+                            .stopped()
+                            .ifPresent(problem -> report.warning("tag", problem.line()));
                 }
             }
         } catch (IllegalArgumentException | AwsException e) {

@@ -20,7 +20,9 @@ public record MemberIndex(Set<String> namesAndAddresses) {
     }
 
     public static MemberIndex ofAlive(List<Member> members) {
-        return of(members.stream().filter(member -> member.status() == Member.Status.ALIVE).toList());
+        return of(members.stream()
+                .filter(member -> member.status() == Member.Status.ALIVE)
+                .toList());
     }
 
     public boolean has(Ec2Instance instance) {

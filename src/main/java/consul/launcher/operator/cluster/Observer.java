@@ -82,7 +82,8 @@ public record Observer(String instanceId, Agents agents, Ec2InstanceLookup ec2, 
         var servers = MemberIndex.of(own.servers());
         List<Ec2Instance> kept = new ArrayList<>();
         for (Ec2Instance instance : found.all()) {
-            boolean hasServer = instance.id().equals(instanceId) || known.contains(instance.id()) || servers.has(instance);
+            boolean hasServer =
+                    instance.id().equals(instanceId) || known.contains(instance.id()) || servers.has(instance);
             if (hasServer || !clients.has(instance)) {
                 kept.add(instance);
             }

@@ -1,17 +1,15 @@
 package consul.launcher.operator.join;
 
-import consul.launcher.operator.cluster.MemberIndex;
-import java.util.Optional;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.cluster.MemberIndex;
 import consul.launcher.operator.task.Decision;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /// Decides which of the tagged instances an agent is joined to. Pure.
 final class JoinPolicy {
@@ -28,7 +26,8 @@ final class JoinPolicy {
             String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
         MemberIndex known = MemberIndex.ofAlive(members);
         List<Ec2Instance> unknown = new ArrayList<>(tagged);
-        unknown.removeIf(instance -> !isReachable(instance) || isOwn(instance, instanceId, self) || known.has(instance));
+        unknown.removeIf(
+                instance -> !isReachable(instance) || isOwn(instance, instanceId, self) || known.has(instance));
         if (unknown.isEmpty()) {
             return new Decision.Nothing<>("gossip knows every running instance with the tag");
         }
@@ -38,7 +37,8 @@ final class JoinPolicy {
     }
 
     private static boolean isReachable(Ec2Instance instance) {
-        return instance.state() == Ec2Instance.State.RUNNING && instance.address().isPresent();
+        return instance.state() == Ec2Instance.State.RUNNING
+                && instance.address().isPresent();
     }
 
     private static boolean isOwn(Ec2Instance instance, String instanceId, AgentReport self) {

@@ -29,7 +29,8 @@ public record BlockingInstances(DescribeInstancesResult tagged) {
         List<String> named = answers.stream().map(AgentReport::name).toList();
         return problem(
                 "an instance with the servers' tag runs no agent of this cluster, and would block a quorum recovery: ",
-                instance -> instance.state() == State.RUNNING && !agents.has(instance) && !named.contains(instance.id()),
+                instance ->
+                        instance.state() == State.RUNNING && !agents.has(instance) && !named.contains(instance.id()),
                 "unless its agent is just starting, terminate it or take the tag off it");
     }
 
@@ -37,8 +38,11 @@ public record BlockingInstances(DescribeInstancesResult tagged) {
         if (!(tagged instanceof DescribeInstancesResult.Instances found)) {
             return Optional.empty();
         }
-        List<String> ids =
-                found.all().stream().filter(blocks).map(Ec2Instance::id).sorted().toList();
+        List<String> ids = found.all().stream()
+                .filter(blocks)
+                .map(Ec2Instance::id)
+                .sorted()
+                .toList();
         return ids.isEmpty() ? Optional.empty() : Optional.of(new Problem(what + String.join(", ", ids), remedy));
     }
 }

@@ -1,7 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import java.util.HashSet;
-import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.PeerProbe;
 import consul.launcher.log.Docs;
@@ -16,9 +14,9 @@ import consul.launcher.operator.task.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -46,7 +44,9 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
     record Permit(Set<String> unknown) {}
 
     enum Reason implements Obstacle {
-        EC2("EC2 can't be asked which instances may hold the data of an earlier cluster", "once it answers, this goes on by itself"),
+        EC2(
+                "EC2 can't be asked which instances may hold the data of an earlier cluster",
+                "once it answers, this goes on by itself"),
         SILENT(
                 "{} may hold the data of an earlier cluster, and doesn't answer",
                 "start it, or let it be reached from here; if it has no data, terminate it or take the tag off it. See"
@@ -76,7 +76,8 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         if (!withData.isEmpty()) {
             return new Decision.Nothing<>("there is a cluster already", "raft data on " + String.join(", ", withData));
         }
-        List<Member> alive = facts.members().stream().filter(Member::isLiveServer).toList();
+        List<Member> alive =
+                facts.members().stream().filter(Member::isLiveServer).toList();
         if (seesGossip() && alive.size() < goal.servers()) {
             return new Decision.Nothing<>("too few servers", alive.size() + " of " + goal.servers() + " have joined");
         }
@@ -186,7 +187,9 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
                     "EC2 must say twice, 30 s apart, that an instance is terminated",
                     String.join(", ", new TreeSet<>(servers)));
         }
-        List<String> notTerminated = servers.stream().filter(name -> !facts.ledger().wasTerminated(name)).toList();
+        List<String> notTerminated = servers.stream()
+                .filter(name -> !facts.ledger().wasTerminated(name))
+                .toList();
         return new Decision.Blocked<>(Reason.SILENT, notTerminated, "");
     }
 

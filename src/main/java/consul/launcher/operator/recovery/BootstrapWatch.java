@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Asks the [BootstrapPolicy] again and again for a server whose bootstrap is deferred, and has Consul restarted when it
+/// Asks the [BootstrapPolicy] again and again for a server whose bootstrap is deferred, and has Consul restarted when
+/// it
 /// may bootstrap.
 final class BootstrapWatch {
 
@@ -55,7 +56,8 @@ final class BootstrapWatch {
         nextLook = Collections.min(List.of(afterPause, facts.nextProofAt()));
         looks++;
 
-        var policy = new BootstrapPolicy(facts, probe(facts), context.goal(), step.need().since());
+        var policy = new BootstrapPolicy(
+                facts, probe(facts), context.goal(), step.need().since());
         switch (policy.decide()) {
             case Decision.Do(Permit permit) -> bootstrap(permit, step);
             case Decision.Blocked<Permit> blocked ->
@@ -70,7 +72,8 @@ final class BootstrapWatch {
 
     /// EC2 is asked less and less often, but at once when a server has joined.
     private boolean isLookDue() {
-        if (evidence.wasBlank() && context.agents().servers() instanceof ApiAnswer.Ok(List<Member> servers)
+        if (evidence.wasBlank()
+                && context.agents().servers() instanceof ApiAnswer.Ok(List<Member> servers)
                 && countAlive(servers) > aliveServers) {
             looks = 0;
             return true;

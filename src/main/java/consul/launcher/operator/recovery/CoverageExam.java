@@ -1,14 +1,14 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.operator.aws.DescribeInstancesResult;
-import java.util.function.Supplier;
-import java.util.ArrayList;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
+import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.variable.Problem;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The check of `doctor` and `status` whether a server or an instance would block a quorum recovery.
 ///

@@ -1,12 +1,10 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.log.Log;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.variable.Problem;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// Logs each server that would block a quorum recovery once, and logs when none is left.

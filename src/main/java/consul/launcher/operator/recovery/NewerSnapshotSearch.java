@@ -50,16 +50,22 @@ public final class NewerSnapshotSearch {
     /// The paragraph below a plan if the store didn't answer; empty text if it did. The plan isn't blocked: its loss is
     /// bounded all the same.
     String warning() {
-        return failure.isEmpty() ? "" : "\nIt isn't known whether a snapshot is newer than the voter's log: " + failure + "\n";
+        return failure.isEmpty()
+                ? ""
+                : "\nIt isn't known whether a snapshot is newer than the voter's log: " + failure + "\n";
     }
 
     private void search(RecoveryPlan plan) {
         found = Optional.empty();
-        var listing = new FutureTask<>(() -> context.store().snapshotsOf(plan.voter().node().datacenter()));
+        var listing = new FutureTask<>(
+                () -> context.store().snapshotsOf(plan.voter().node().datacenter()));
         Thread.startVirtualThread(listing);
         try {
             List<Entry> snapshots = listing.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            found = snapshots.stream().filter(it -> isAhead(it, plan)).map(Entry::name).findFirst();
+            found = snapshots.stream()
+                    .filter(it -> isAhead(it, plan))
+                    .map(Entry::name)
+                    .findFirst();
             searchedFor = plan.hash();
             failure = "";
         } catch (ExecutionException e) {

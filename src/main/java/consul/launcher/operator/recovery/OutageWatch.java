@@ -175,7 +175,9 @@ final class OutageWatch {
     private void onBlocked(Decision<RecoveryPlan> blocked, RecoveryFacts facts) {
         if (blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE)) {
             decideAgainBy(facts.nextProofAt());
-        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR) && mayBootstrapByItself() && hasLost(facts.members())) {
+        } else if (blocked.isBlockedBy(BlockedReason.NO_SURVIVOR)
+                && mayBootstrapByItself()
+                && hasLost(facts.members())) {
             // It may have seen the peers of a server that is dead by now, and then founds no cluster.
             applier.restartToForgetLostServers();
             backOffAfterStop();

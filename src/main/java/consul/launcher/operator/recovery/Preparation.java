@@ -1,20 +1,20 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.protocol.Message.Call;
-import consul.launcher.variable.Problem;
-import java.util.Optional;
-import java.time.Instant;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.operator.cluster.OwnAgent;
+import consul.launcher.protocol.Message.Call;
 import consul.launcher.protocol.Next;
 import consul.launcher.text.InstanceId;
 import consul.launcher.time.Durations;
+import consul.launcher.variable.Problem;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// Learns, while the cluster has a leader, what a recovery can't find out later: which instance each server runs on,
 /// and which instances were terminated, since EC2 forgets them after an hour.

@@ -34,7 +34,12 @@ public final class QuorumTask implements Task {
     private @Nullable OutageWatch outage;
 
     public QuorumTask(
-            Settings settings, Observer observer, RecoveryFiles files, NewerSnapshotSearch.Store store, ConsulControl consul, Log log) {
+            Settings settings,
+            Observer observer,
+            RecoveryFiles files,
+            NewerSnapshotSearch.Store store,
+            ConsulControl consul,
+            Log log) {
         this(new RecoveryContext(
                 settings.recovery(),
                 new BootstrapPolicy.Goal(

@@ -188,7 +188,9 @@ final class RecoveryReporter {
             case Decision.Wait(Instant _, String why, String _) -> why;
             case Decision.Blocked(Obstacle reason, List<String> subjects, String _) -> reason.what() + subjects;
             case Decision.Do(RecoveryPlan plan) ->
-                plan.hash() + plan.excessLoss().orElse("") + plan.newerSnapshot().orElse("");
+                plan.hash()
+                        + plan.excessLoss().orElse("")
+                        + plan.newerSnapshot().orElse("");
         };
     }
 

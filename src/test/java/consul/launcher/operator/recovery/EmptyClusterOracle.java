@@ -46,7 +46,8 @@ final class EmptyClusterOracle {
     /// A server without raft data has written the first entry of a cluster.
     void bootstraps(SimulatedServer server) {
         Optional<Gap> gap = Optional.empty();
-        for (SimulatedServer other : servers().filter(it -> holdsOtherData(it, server)).toList()) {
+        for (SimulatedServer other :
+                servers().filter(it -> holdsOtherData(it, server)).toList()) {
             gap = excuseOf(server, other);
             judge(Kind.EMPTY_CLUSTER, gap, server.id + " bootstraps beside " + other.id);
         }

@@ -1,6 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -14,6 +13,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Simulated histories in which two of three servers are lost, and replaced while the survivor is away. The
 /// tests whose names begin with `still` show the known [Gap]s: whoever closes one turns its test round.

@@ -1,6 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.dispatch.DeferredBootstrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.command.AgentRole;
 import consul.launcher.consul.AgentStatus;
@@ -8,6 +7,7 @@ import consul.launcher.consul.Agents;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.Agenda;
 import consul.launcher.dispatch.ConsulPause;
+import consul.launcher.dispatch.DeferredBootstrap;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;
@@ -98,7 +98,8 @@ final class InProcessLauncher {
         RecoveryFiles files = process.files(world.disk());
         this.tracker = new HealthTracker(profile, process.connect(Agents.class, agents), files, world, log);
         this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, world, log);
-        this.bootstrap = new DeferredBootstrap(world.defersBootstrap(), process.connect(Agents.class, agents), pause, files, log);
+        this.bootstrap = new DeferredBootstrap(
+                world.defersBootstrap(), process.connect(Agents.class, agents), pause, files, log);
     }
 
     /// What a launcher does before it starts Consul.

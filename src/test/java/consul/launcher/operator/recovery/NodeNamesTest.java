@@ -1,6 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import java.time.Duration;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
@@ -15,6 +14,7 @@ import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.variable.Problem;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

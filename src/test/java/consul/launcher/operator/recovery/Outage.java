@@ -1,7 +1,5 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.consul.RaftServer;
-import consul.launcher.consul.PeerProbe;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
@@ -14,6 +12,8 @@ import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
+import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Log;
@@ -293,7 +293,8 @@ class Outage implements InProcessLauncher.World, Agents {
         if (own == null) {
             return new ApiAnswer.Unreachable<>("down", false);
         }
-        return new ApiAnswer.Ok<>(own.raft().configuration().stream().map(RaftServer::address).toList());
+        return new ApiAnswer.Ok<>(
+                own.raft().configuration().stream().map(RaftServer::address).toList());
     }
 
     @Override
@@ -384,7 +385,7 @@ class Outage implements InProcessLauncher.World, Agents {
                                 it.getKey(),
                                 it.getValue(),
                                 Optional.of(Member.host(address(it.getKey().substring(9)))),
- Optional.ofNullable(groups.get(it.getKey()))))
+                                Optional.ofNullable(groups.get(it.getKey()))))
                         .toList());
     }
 

@@ -1,12 +1,12 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.health.AgentCondition;
 import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.command.AgentRole;
+import consul.launcher.health.AgentCondition;
 import consul.launcher.health.AgentProfile;
 import consul.launcher.health.Health;
 import consul.launcher.health.HealthTracker;

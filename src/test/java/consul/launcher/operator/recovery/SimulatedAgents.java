@@ -1,11 +1,11 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.consul.RaftServer;
-import consul.launcher.consul.PeerProbe;
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
+import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.recovery.SimulatedGossip.Known;
 import java.nio.file.Path;
@@ -36,7 +36,8 @@ final class SimulatedAgents implements Agents {
 
     @Override
     public ApiAnswer<List<String>> peers() {
-        List<String> peers = server.disk.config().slots().stream().map(RaftServer::address).toList();
+        List<String> peers =
+                server.disk.config().slots().stream().map(RaftServer::address).toList();
         return server.up ? new ApiAnswer.Ok<>(peers) : answer(server, peers);
     }
 

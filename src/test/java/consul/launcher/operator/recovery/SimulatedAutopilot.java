@@ -24,9 +24,12 @@ record SimulatedAutopilot(SplittableRandom random, int minQuorum) {
         if (isBusy || random.nextInt(3) != 0) {
             return;
         }
-        List<SimulatedServer> present =
-                ups.stream().filter(it -> it == leader || leader.gossipsWith(it)).toList();
-        List<SimulatedServer> healthy = present.stream().filter(it -> it == leader || leader.reaches(it)).toList();
+        List<SimulatedServer> present = ups.stream()
+                .filter(it -> it == leader || leader.gossipsWith(it))
+                .toList();
+        List<SimulatedServer> healthy = present.stream()
+                .filter(it -> it == leader || leader.reaches(it))
+                .toList();
         withNewcomer(leader, present, now)
                 .or(() -> withoutLeaver(disk.config(), healthy, now))
                 .or(() -> withoutDead(disk.config(), present))
@@ -81,7 +84,8 @@ record SimulatedAutopilot(SplittableRandom random, int minQuorum) {
         if (gone.size() * 2 >= config.slots().size() || random.nextInt(4) != 0) {
             return Optional.empty();
         }
-        boolean hasSpareVoter = config.slots().stream().filter(RaftServer::voter).count() > minQuorum;
+        boolean hasSpareVoter =
+                config.slots().stream().filter(RaftServer::voter).count() > minQuorum;
         return gone.stream()
                 .filter(slot -> !slot.voter() || hasSpareVoter)
                 .findFirst()

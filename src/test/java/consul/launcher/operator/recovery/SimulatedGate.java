@@ -1,15 +1,11 @@
 package consul.launcher.operator.recovery;
 
-import static consul.launcher.testkit.Unchecked.io;
-
 import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Agents;
-import consul.launcher.datadir.CompleteMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.health.StartGate;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -60,5 +56,4 @@ final class SimulatedGate {
                 .flatMap(answer -> answer.toOptional().stream())
                 .toList();
     }
-
 }

@@ -1,12 +1,12 @@
 package consul.launcher.operator.recovery;
 
-import java.util.LinkedHashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.consul.RaftServer;
 import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.recovery.Oracle.Violation;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +35,8 @@ class SimulatorTest {
             Event.BOOTSTRAP, 70);
 
     /// Of a thousand histories at most so many have the gap. That is about twice as many as do.
-    private static final Map<Gap, Integer> MOST = Map.of(
-            Gap.NO_LAUNCHER, 15,
- Gap.NO_TAG, 1,
- Gap.OLD_DISK, 2,
-            Gap.DEAD_TOO_EARLY, 2);
+    private static final Map<Gap, Integer> MOST =
+            Map.of(Gap.NO_LAUNCHER, 15, Gap.NO_TAG, 1, Gap.OLD_DISK, 2, Gap.DEAD_TOO_EARLY, 2);
 
     @Test
     void findsNoViolationInAThousandHistoriesAndEndsEachWithALeaderOrAKnownGap() {
@@ -67,10 +64,14 @@ class SimulatorTest {
     private static void printCounts(List<Oracle> oracles) {
         Map<Object, Long> counts = new LinkedHashMap<>();
         for (Event event : Event.values()) {
-            counts.put(event, oracles.stream().filter(oracle -> oracle.countOf(event) > 0).count());
+            counts.put(
+                    event,
+                    oracles.stream().filter(oracle -> oracle.countOf(event) > 0).count());
         }
         for (Gap gap : Gap.values()) {
-            counts.put(gap, oracles.stream().filter(oracle -> oracle.gaps.contains(gap)).count());
+            counts.put(
+                    gap,
+                    oracles.stream().filter(oracle -> oracle.gaps.contains(gap)).count());
         }
         System.out.println("of " + oracles.size() + " histories: " + counts);
     }
@@ -81,7 +82,9 @@ class SimulatorTest {
 
     /// A gate counts only after it was seen to fail. The same history must be sound with the guard.
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"NONE", "STARTS_BESIDE_ANYBODY"})
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NONE", "STARTS_BESIDE_ANYBODY"})
     void findsAViolationWhereAGuardIsMissing(Weakness weakness) {
         Optional<Violation> found = LongStream.range(weakness.seed, weakness.seed + HISTORIES)
                 .mapToObj(

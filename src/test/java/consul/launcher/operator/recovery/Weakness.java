@@ -1,7 +1,6 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.consul.AgentReport;
-import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.RecoveryFiles.DataState;
 import consul.launcher.datadir.RecoveryFiles.PeersFile;
@@ -107,8 +106,9 @@ enum Weakness {
     private DescribeInstancesResult instances(DescribeInstancesResult result, SimulatedServer server, long now) {
         return result instanceof Instances found
                 ? new Instances(found.all().stream()
-                        .map(it ->
-                                isDead(it, server, now) ? new Ec2Instance(it.id(), State.TERMINATED, it.address(), it.group()) : it)
+                        .map(it -> isDead(it, server, now)
+                                ? new Ec2Instance(it.id(), State.TERMINATED, it.address(), it.group())
+                                : it)
                         .toList())
                 : result;
     }

@@ -1,6 +1,5 @@
 package consul.launcher.operator.snapshot;
 
-import consul.launcher.consul.PeerProbe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import consul.launcher.consul.AgentSelf;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
+import consul.launcher.consul.PeerProbe;
 import consul.launcher.consul.RaftServer;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.operator.aws.DescribeInstancesResult;
