@@ -404,8 +404,7 @@ Resources:
             - {Name: TAG_VALUE, Value: {Ref: "AWS::StackName"}}
             - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
             - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
-            - Name: CONSUL_LOCAL_CONFIG
-              Value: {"Fn::Sub": '{"performance": {"raft_multiplier": ${RaftMultiplier}}}'}
+            - {Name: CONSUL_RAFT_MULTIPLIER, Value: {Ref: RaftMultiplier}}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 100s}
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}

@@ -287,7 +287,7 @@ run "five_arm_servers_with_existing_cluster_and_tls_without_snapshots" {
     datacenter          = "west"
     image               = "registry.example/consul-launcher:1.21"
     snapshots           = false
-    server_environment  = { CONSUL_QUORUM_RECOVERY = "auto", CONSUL_LOCAL_CONFIG = "{}" }
+    server_environment  = { CONSUL_QUORUM_RECOVERY = "auto" }
     secrets_kms_key_arn = "arn:aws:kms:eu-central-1:123456789012:key/ours"
     existing_cluster    = { arn = "arn:aws:ecs:eu-central-1:123456789012:cluster/ours" }
     existing_tls = {
@@ -340,11 +340,6 @@ run "five_arm_servers_with_existing_cluster_and_tls_without_snapshots" {
   assert {
     condition     = contains(jsondecode(aws_ecs_task_definition.agent["server"].container_definitions)[0].environment, { name = "CONSUL_QUORUM_RECOVERY", value = "auto" })
     error_message = "The user's variables must beat the module's."
-  }
-
-  assert {
-    condition     = [for pair in jsondecode(aws_ecs_task_definition.agent["server"].container_definitions)[0].environment : pair.value if pair.name == "CONSUL_LOCAL_CONFIG"] == ["{}"]
-    error_message = "The user's configuration must replace the one with the module's raft_multiplier."
   }
 }
 

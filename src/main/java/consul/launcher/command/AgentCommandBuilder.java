@@ -13,6 +13,7 @@ import static consul.launcher.config.ConsulOption.MAX_CONNECTIONS;
 import static consul.launcher.config.ConsulOption.MIN_QUORUM;
 import static consul.launcher.config.ConsulOption.NODE;
 import static consul.launcher.config.ConsulOption.NODE_ID;
+import static consul.launcher.config.ConsulOption.RAFT_MULTIPLIER;
 import static consul.launcher.config.ConsulOption.RECONNECT_TIMEOUT;
 import static consul.launcher.config.ConsulOption.RETRY_INTERVAL;
 import static consul.launcher.config.ConsulOption.RETRY_JOIN;
@@ -66,6 +67,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 automatic(role::uiOfServer).unless(UI),
                 requested(role::bootstrapExpect).unless(BOOTSTRAP_EXPECT),
                 automatic(role::minQuorum).unless(MIN_QUORUM),
+                requested(role::raftMultiplier).unless(RAFT_MULTIPLIER),
                 automatic(node::name).unless(NODE).thenNote("-node from metadata not passed"),
                 automatic(node::id).unless(NODE, NODE_ID, DISABLE_HOST_NODE_ID),
                 automatic(network::advertise).unless(ADVERTISE).thenNote("-advertise from metadata not passed"),

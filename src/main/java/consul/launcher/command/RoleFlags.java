@@ -7,7 +7,7 @@ import consul.launcher.variable.Origin;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives `-server`, `-ui`, `-bootstrap-expect`, `autopilot.min_quorum` and `leave_on_terminate`.
+/// Derives `-server`, `-ui`, `-bootstrap-expect`, `autopilot.min_quorum`, `raft_multiplier` and `leave_on_terminate`.
 record RoleFlags(AgentDefinition agent) {
 
     List<Flag> server() {
@@ -50,6 +50,15 @@ record RoleFlags(AgentDefinition agent) {
         }
         Origin origin = Origin.byDefault("the expected number of servers");
         return List.of(Flag.of(origin, "-hcl=autopilot{min_quorum=" + size + "}"));
+    }
+
+    List<Flag> raftMultiplier() {
+        Optional<Integer> multiplier = agent.variables().raftMultiplier();
+        if (multiplier.isEmpty() || !agent.isServer()) {
+            return List.of();
+        }
+        String setting = "performance{raft_multiplier=" + multiplier.get() + "}";
+        return List.of(Flag.of(Origin.variable(AgentSettings.RAFT_MULTIPLIER), "-hcl=" + setting));
     }
 
     /// By default a client leaves on SIGTERM and a server stays a member. Only `-hcl` can change that: it has no flag.

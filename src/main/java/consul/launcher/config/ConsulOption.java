@@ -9,6 +9,7 @@ public enum ConsulOption {
     BOOTSTRAP("-bootstrap", "bootstrap"),
     BOOTSTRAP_EXPECT("-bootstrap-expect", "bootstrap_expect"),
     MIN_QUORUM("autopilot.min_quorum"),
+    RAFT_MULTIPLIER("performance.raft_multiplier"),
     NODE("-node", "node_name"),
     NODE_ID("-node-id", "node_id"),
     DISABLE_HOST_NODE_ID("-disable-host-node-id", "disable_host_node_id"),

@@ -76,12 +76,17 @@ final class LogTracker {
     }
 
     void update(AgentStatus status) {
+        if (!hasDiverged) {
+            compareIfDue(status);
+        }
         if (hasDiverged) {
             log.error("this server has followed the leader of another cluster, and its data is a mix of both: see"
                     + " \"An empty cluster\" in " + Docs.page("recovery.md") + "; then terminate its instance, or move "
                     + files.data() + " away");
-            return;
         }
+    }
+
+    private void compareIfDue(AgentStatus status) {
         if (!status.hasLeader() || clock.instant().isBefore(nextComparison)) {
             return;
         }

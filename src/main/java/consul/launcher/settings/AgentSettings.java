@@ -27,6 +27,7 @@ public record AgentSettings(
         boolean staleLookups,
         Optional<Duration> reconnectTimeout,
         Optional<Integer> maxConnections,
+        Optional<Integer> raftMultiplier,
         Optional<Sourced<String>> region,
         boolean ecsTask,
         List<String> names,
@@ -44,6 +45,7 @@ public record AgentSettings(
     public static final String STALE_LOOKUPS = Variables.CONSUL_STALE_LOOKUPS.name();
     public static final String RECONNECT_TIMEOUT = Variables.CONSUL_RECONNECT_TIMEOUT.name();
     public static final String MAX_CONNECTIONS = Variables.CONSUL_MAX_CONNS_PER_CLIENT.name();
+    public static final String RAFT_MULTIPLIER = Variables.CONSUL_RAFT_MULTIPLIER.name();
 
     /// Stands for `AWS_DEFAULT_REGION` too, in faults.
     public static final String REGION = Variables.AWS_REGION.name();
@@ -87,6 +89,7 @@ public record AgentSettings(
                 environment.valueOrDefault(Variables.CONSUL_STALE_LOOKUPS),
                 environment.value(Variables.CONSUL_RECONNECT_TIMEOUT),
                 environment.value(Variables.CONSUL_MAX_CONNS_PER_CLIENT),
+                environment.value(Variables.CONSUL_RAFT_MULTIPLIER),
                 AwsRegion.read(environment).value(),
                 environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
                 environment.present(
@@ -99,7 +102,8 @@ public record AgentSettings(
                         Variables.CONSUL_LEAVE,
                         Variables.CONSUL_STALE_LOOKUPS,
                         Variables.CONSUL_RECONNECT_TIMEOUT,
-                        Variables.CONSUL_MAX_CONNS_PER_CLIENT),
+                        Variables.CONSUL_MAX_CONNS_PER_CLIENT,
+                        Variables.CONSUL_RAFT_MULTIPLIER),
                 problems.stream().map(problem -> fault(problem, environment)).toList(),
                 RetryJoinParser.warnings(retryJoin));
     }
@@ -132,7 +136,7 @@ public record AgentSettings(
         if (name.equals(TAG_KEY) || name.equals(TAG_VALUE)) {
             return environment.has(Variables.TAG_KEY) && environment.has(Variables.TAG_VALUE);
         }
-        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT, MAX_CONNECTIONS)
+        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT, MAX_CONNECTIONS, RAFT_MULTIPLIER)
                 .contains(name);
     }
 

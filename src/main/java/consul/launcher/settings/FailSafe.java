@@ -29,8 +29,10 @@ public record FailSafe(Settings settings) {
             case "CONSUL_SERVER" -> "this agent is a client";
             case "CONSUL_UI" -> "the UI is off";
             case "CONSUL_LEAVE" -> "this agent never leaves";
-            case "CONSUL_STALE_LOOKUPS", "CONSUL_RECONNECT_TIMEOUT", "CONSUL_MAX_CONNS_PER_CLIENT" ->
-                "Consul's own default applies";
+            case "CONSUL_STALE_LOOKUPS",
+                    "CONSUL_RECONNECT_TIMEOUT",
+                    "CONSUL_MAX_CONNS_PER_CLIENT",
+                    "CONSUL_RAFT_MULTIPLIER" -> "Consul's own default applies";
             case "TAG_KEY", "TAG_VALUE" -> "no tag is joined";
             case "CONSUL_SNAPSHOT_RETAIN" -> "no snapshot is deleted";
             case "CONSUL_SNAPSHOT_RESTORE" -> "no snapshot is restored automatically";

@@ -204,6 +204,13 @@ public final class Variables {
                     + " without it 200")
             .addTo(ALL);
 
+    public static final Variable<Integer> CONSUL_RAFT_MULTIPLIER = declare(
+                    "CONSUL_RAFT_MULTIPLIER", ValueTypes.wholeNumber(1, 10), Part.AGENT)
+            .meaning(
+                    "servers only: scales the time until [a silent leader](availability.md#a-leader-that-dies-without-warning)"
+                            + " is replaced; without it 5")
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
             .meaning("servers only: turns [the status line](alarms.md#the-status-line) on, and is its `mark`")
             .addTo(ALL);

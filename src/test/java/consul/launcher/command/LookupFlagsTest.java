@@ -2,6 +2,7 @@ package consul.launcher.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.config.AgentArguments;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,7 @@ final class LookupFlagsTest {
     private static final String NO_STREAMS = "-hcl=use_streaming_backend=false";
     private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
     private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
+    private static final String MULTIPLIER = "-hcl=performance{raft_multiplier=1}";
     private static final String CONNECTIONS = "-hcl=limits{http_max_conns_per_client=900}";
 
     @Test
@@ -51,8 +53,19 @@ final class LookupFlagsTest {
     }
 
     @Test
+    void setsTheRaftMultiplierOfAServerUnlessTheUserDoes() {
+        String server = "CONSUL_RAFT_MULTIPLIER=1 agent -server";
+        String own = "{\"performance\": {\"raft_multiplier\": 3}}";
+
+        assertEquals(List.of(MULTIPLIER), settings(server));
+        assertEquals(List.of(), settings(Draft.of(server).set("CONSUL_LOCAL_CONFIG", own)));
+        assertEquals(List.of(), settings("CONSUL_RAFT_MULTIPLIER=1 agent"));
+    }
+
+    @Test
     void showsThemUnmasked() {
-        List<String> flags = List.of(CACHE, NO_STREAMS, STALE, RECONNECT, CONNECTIONS);
+        List<String> flags =
+                List.of(CACHE, NO_STREAMS, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, AgentArguments.NO_BOOTSTRAP);
 
         assertEquals(flags, SecretMasker.words(flags));
     }

@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.S3Server;
 import consul.launcher.testkit.SecureChecks;
-import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,6 @@ final class ModuleConsulIT {
     private static final String CLIENT = "127.0.127.4";
     private static final String FOREIGN_SERVER = "127.0.127.5";
     private static final String S3 = "127.0.127.6";
-    private static final String LOCAL_CONFIG = "CONSUL_LOCAL_CONFIG";
 
     private final AppliedModule module = AppliedModule.get();
 
@@ -85,24 +81,14 @@ final class ModuleConsulIT {
 
     private void start(LocalCluster cluster, S3Server s3, LocalAgent.Spec spec, String agent) {
         Map<String, String> environment = cluster.variables("", SERVERS);
-        String join = environment.getOrDefault(LOCAL_CONFIG, "{}");
         environment.putAll(s3.environment());
         environment.put("AWS_ENDPOINT_URL_AUTO_SCALING", cluster.ec2().endpoint("127.0.0.1"));
         // What makes an agent a server has to come from the module.
         environment.put("CONSUL_SERVER", "");
         environment.put("BOOTSTRAP_EXPECT", "");
         environment.putAll(module.environment(agent));
-        environment.put(LOCAL_CONFIG, merged(module.environment(agent).getOrDefault(LOCAL_CONFIG, "{}"), join));
         List<String> command = module.command(agent);
         assertEquals("agent", command.getFirst());
         cluster.start(LocalCluster.Entrypoint.LAUNCHER, spec, environment, command.subList(1, command.size()));
-    }
-
-    /// The members of two JSON objects.
-    private static String merged(String one, String other) {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode members = Unchecked.io(() -> json.readValue(one, ObjectNode.class));
-        members.setAll(Unchecked.io(() -> json.readValue(other, ObjectNode.class)));
-        return members.toString();
     }
 }

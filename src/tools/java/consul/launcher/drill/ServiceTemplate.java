@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /// What the shipped task definition and service of a role say, as far as the drill plays it.
 ///
-/// @param environment without the variables that name a cluster or configure Consul, since each scenario has its own
+/// @param environment without the variables that name a cluster, since each scenario has its own
 /// @param check the health check's line of shell
 /// @param restartAttemptPeriod for how long a container must have run to be restarted; empty without a `restartPolicy`
 record ServiceTemplate(
@@ -29,8 +29,7 @@ record ServiceTemplate(
         Optional<Duration> restartAttemptPeriod,
         int minimumHealthyPercent) {
 
-    private static final Set<String> OF_THE_CLUSTER =
-            Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT", "CONSUL_LOCAL_CONFIG");
+    private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT");
 
     /// Reads the examples that come with a launcher, so that each revision is played with its own.
     static ServiceTemplate of(Path launcher, LocalAgent.Role role) {
