@@ -5,6 +5,7 @@ import consul.launcher.consul.AgentStatus;
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ConsulAgents;
 import consul.launcher.consul.ConsulClient;
+import consul.launcher.consul.Pulse;
 import consul.launcher.dispatch.DeferredBootstrap;
 import consul.launcher.health.Feature;
 import consul.launcher.health.Health;
@@ -32,6 +33,11 @@ final class PollLoop {
 
     /// Until the agent is ready, since others wait for that.
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(1);
+
+    /// Consul opens its API within a second.
+    private static final Duration OPENING_INTERVAL = Duration.ofMillis(100);
+
+    private static final int OPENING_ATTEMPTS = 20;
 
     private final WatchedAgent agent;
     private final Runnable whenInstanceEnds;
@@ -87,9 +93,19 @@ final class PollLoop {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
         agent.statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
+        if (agent.defersBootstrap()) {
+            awaitOpenApi(sleeper);
+        }
         while (!stopped) {
             poll();
             sleeper.sleep(interval());
+        }
+    }
+
+    /// A new cluster waits for its operators, which start only after a poll that their agent has answered.
+    private void awaitOpenApi(Sleeper sleeper) throws InterruptedException {
+        for (int i = 0; i < OPENING_ATTEMPTS && agent.client().pulse(SHORT_INTERVAL) == Pulse.CLOSED; i++) {
+            sleeper.sleep(OPENING_INTERVAL);
         }
     }
 

@@ -19,6 +19,7 @@ final class SnapshotDrill implements AutoCloseable {
 
     private static final String BUCKET = "drill";
 
+    /// Half a minute of it goes into the proof that the lost servers are dead.
     private static final Duration RESTORE = Duration.ofSeconds(60);
 
     private static final String COMMAND = "By hand: consul-launcher snapshot restore ";

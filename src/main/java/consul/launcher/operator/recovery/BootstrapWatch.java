@@ -29,6 +29,8 @@ final class BootstrapWatch {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(6);
 
+    private static final int LOOKS_BEFORE_WARNING = 3;
+
     /// Consul's default, for a server that doesn't tell its own.
     private static final int RPC_PORT = 8300;
 
@@ -60,13 +62,19 @@ final class BootstrapWatch {
                 facts, probe(facts), context.goal(), step.need().since());
         switch (policy.decide()) {
             case Decision.Do(Permit permit) -> bootstrap(permit, step);
-            case Decision.Blocked<Permit> blocked ->
-                step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("bootstrap"));
+            case Decision.Blocked<Permit> blocked -> warnIfItLasts(blocked, step);
             case Decision.Nothing(String why, String detail) -> step.info("no bootstrap: " + why + ": " + detail);
             case Decision.Wait(Instant until, String why, String detail) -> {
                 step.info("no bootstrap yet: " + why + ": " + detail);
                 nextLook = Collections.min(List.of(nextLook, until));
             }
+        }
+    }
+
+    /// Another server is silent for a moment when it is restarted to bootstrap.
+    private void warnIfItLasts(Decision.Blocked<Permit> blocked, Step step) {
+        if (looks >= LOOKS_BEFORE_WARNING) {
+            step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("bootstrap"));
         }
     }
 
