@@ -1,6 +1,7 @@
 package consul.launcher.consul;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -27,6 +28,9 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     private static final int MAX_AT_ONCE = 64;
 
     private static final int CONNECT_MILLIS = 2000;
+
+    /// Consul's default.
+    private static final int GOSSIP_PORT = 8301;
 
     public ConsulAgents(ConsulClient own, Function<String, ConsulClient> opener) {
         this(own, opener, /* asksForLeader= */ true);
@@ -86,11 +90,28 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
         if (opener.apply(address).peers() instanceof ApiAnswer.Ok(List<String> peers)) {
             return peers.isEmpty() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS;
         }
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address, rpcPort), CONNECT_MILLIS);
+        try {
+            connect(address, rpcPort);
             return PeerProbe.RPC_ONLY;
+        } catch (ConnectException refused) {
+            return gossips(address) ? PeerProbe.CLIENT : PeerProbe.SILENT;
         } catch (IOException e) {
             return PeerProbe.SILENT;
+        }
+    }
+
+    private static boolean gossips(String address) {
+        try {
+            connect(address, GOSSIP_PORT);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void connect(String address, int port) throws IOException {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
         }
     }
 

@@ -7,5 +7,7 @@ public enum PeerProbe {
     HAS_PEERS,
     /// The HTTP API doesn't answer, but the servers' RPC port takes a connection.
     RPC_ONLY,
+    /// The port of gossip takes a connection, and the RPC port refuses it. A server opens that one first.
+    CLIENT,
     SILENT
 }

@@ -115,6 +115,10 @@ public final class Agenda {
         return entry != null && entry.due.equals(NEVER);
     }
 
+    public boolean hasReplied(Duty duty) {
+        return notes.containsKey(duty);
+    }
+
     private List<Entry> dueSoon(Instant now) {
         return needed.values().stream().filter(entry -> entry.isDueSoon(now)).toList();
     }

@@ -2,7 +2,7 @@ package consul.launcher.dispatch;
 
 import consul.launcher.consul.Agents;
 import consul.launcher.consul.ApiAnswer;
-import consul.launcher.datadir.BootstrapMark;
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.StoredNode;
 import consul.launcher.health.Health;
@@ -20,6 +20,9 @@ public final class DeferredBootstrap {
 
     /// Without raft data Consul opens its API within seconds.
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
+
+    /// Longer than an operator's slowest look at EC2 and the other servers, also if it is killed a few times.
+    private static final Duration LONGEST_WAIT_FOR_OPERATOR = Duration.ofMinutes(5);
 
     private final Agents agents;
     private final ConsulPause consul;
@@ -40,10 +43,10 @@ public final class DeferredBootstrap {
     }
 
     /// For each poll. Returns whether the bootstrap is still deferred.
-    public boolean poll(Health health) {
+    public boolean poll(Health health, boolean operatorHasReplied) {
         if (isDeferred && !consul.isPaused()) {
             try {
-                advance(health);
+                advance(health, operatorHasReplied);
             } catch (IOException e) {
                 log.warn("the bootstrap of a new cluster can't go on: " + e.getMessage());
             }
@@ -51,7 +54,7 @@ public final class DeferredBootstrap {
         return isDeferred;
     }
 
-    private void advance(Health health) throws IOException {
+    private void advance(Health health, boolean operatorHasReplied) throws IOException {
         firstPoll = firstPoll.or(() -> Optional.of(health.now()));
         boolean isWatched = health.leader().state() != Health.Leader.UNWATCHED;
         if (isWatched && agents.peers() instanceof ApiAnswer.Ok(List<String> peers)) {
@@ -61,18 +64,21 @@ public final class DeferredBootstrap {
                 return;
             }
         }
-        if (hasAnswered) {
+        Duration waited = Duration.between(firstPoll.orElseThrow(), health.now());
+        if (!hasAnswered && waited.compareTo(LONGEST_SILENCE) > 0) {
+            leaveItToConsul("can't ask its own agent");
+        } else if (!operatorHasReplied && waited.compareTo(LONGEST_WAIT_FOR_OPERATOR) > 0) {
+            leaveItToConsul("gets no answer from its operator");
+        } else {
             consul.endOverdueBootstrap();
-        } else if (health.now().isAfter(firstPoll.orElseThrow().plus(LONGEST_SILENCE))) {
-            leaveItToConsul();
         }
     }
 
-    /// No operator runs for an agent whose API can't be asked. Its cluster must get a leader all the same.
-    private void leaveItToConsul() throws IOException {
+    /// Nothing will decide the question, and the cluster must get a leader all the same.
+    private void leaveItToConsul(String why) throws IOException {
         if (!new StoredNode(files.data(), Optional.empty()).hasBeenInCluster()) {
-            log.warn("the launcher can't ask its own agent, and so can't rule out an earlier cluster: restarting"
-                    + " Consul, which bootstraps one as soon as enough servers have joined");
+            log.warn("the launcher " + why + ", and so can't rule out an earlier cluster: restarting Consul, which"
+                    + " bootstraps one as soon as enough servers have joined");
             consul.restartToBootstrap();
         }
         end();
@@ -81,7 +87,7 @@ public final class DeferredBootstrap {
     private void end() {
         isDeferred = false;
         try {
-            new BootstrapMark(files).delete();
+            MarkFile.deferredBootstrap(files).delete();
         } catch (IOException e) {
             // The next start defers the bootstrap again, which changes nothing for a server with raft data.
         }

@@ -74,6 +74,11 @@ public final class Dispatcher implements Operators {
         return agenda.isDone(duty);
     }
 
+    @Override
+    public synchronized boolean hasReplied(Duty duty) {
+        return agenda.hasReplied(duty);
+    }
+
     /// Kills the operator, and takes back a plan that Consul hasn't taken in. Consul has ended by now.
     @Override
     public void close() {

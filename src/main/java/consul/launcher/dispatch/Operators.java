@@ -14,6 +14,9 @@ public interface Operators {
     /// Whether the duty is needed, and nothing is left to do for that need.
     boolean isDone(Duty duty);
 
+    /// Whether any operator has finished a step of the duty.
+    boolean hasReplied(Duty duty);
+
     /// Ends all work for good, after Consul has ended. May block for a few seconds.
     void close();
 }

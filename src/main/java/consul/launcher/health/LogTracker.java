@@ -7,7 +7,7 @@ import consul.launcher.consul.ApiAnswer;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.RaftStats;
 import consul.launcher.datadir.CompleteMark;
-import consul.launcher.datadir.DivergedMark;
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Docs;
 import consul.launcher.log.Log;
@@ -45,7 +45,7 @@ final class LogTracker {
         this.clock = clock;
         this.log = log.withoutRepetitions();
         this.completeness = LogCompleteness.atStart(load(files, clock.instant()));
-        this.hasDiverged = new DivergedMark(files).exists();
+        this.hasDiverged = MarkFile.diverged(files).exists();
     }
 
     /// A time in the future comes from a wrong clock, and would make a loss look smaller. It is deleted.
@@ -145,7 +145,7 @@ final class LogTracker {
                 + mark.get().index() + ": it leads another cluster");
         hasDiverged = true;
         try {
-            new DivergedMark(files).write();
+            MarkFile.diverged(files).write();
         } catch (IOException e) {
             log.warn("can't record that, so a restart may forget it: " + e.getMessage());
         }

@@ -2,7 +2,7 @@ package consul.launcher.health;
 
 import consul.launcher.consul.AgentReport;
 import consul.launcher.datadir.CompleteMark;
-import consul.launcher.datadir.DivergedMark;
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.log.Docs;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public record StartGate(RecoveryFiles files, InstantSource clock) {
     public void forgetEarlierLog() throws IOException {
         files.delete(CompleteMark.FILE);
         files.delete(OTHER_CLUSTER);
-        new DivergedMark(files).delete();
+        MarkFile.diverged(files).delete();
     }
 
     /// Why a server with raft state must not start; empty if it may.

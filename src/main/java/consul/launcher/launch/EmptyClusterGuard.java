@@ -9,7 +9,7 @@ import consul.launcher.consul.ExpectedNode;
 import consul.launcher.context.AgentLocator;
 import consul.launcher.context.LaunchException;
 import consul.launcher.context.LauncherContext;
-import consul.launcher.datadir.BootstrapMark;
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.StoredNode;
 import consul.launcher.dispatch.ServerSearch;
@@ -64,7 +64,7 @@ final class EmptyClusterGuard {
 
     private void beginWithoutData() throws IOException {
         if (plan.defersBootstrap()) {
-            new BootstrapMark(files).write();
+            MarkFile.deferredBootstrap(files).write();
         }
         gate.forgetEarlierLog();
     }

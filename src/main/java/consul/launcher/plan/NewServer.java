@@ -4,7 +4,7 @@ import consul.launcher.command.AgentDefinition;
 import consul.launcher.config.AgentArguments;
 import consul.launcher.config.Flag;
 import consul.launcher.consul.AgentSelf;
-import consul.launcher.datadir.BootstrapMark;
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.NewServerMark;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.datadir.StoredNode;
@@ -66,6 +66,6 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
 
     private boolean lacksRaftData() {
         return !new StoredNode(data, Optional.empty()).hasRaftData()
-                || new BootstrapMark(new RecoveryFiles(data)).exists();
+                || MarkFile.deferredBootstrap(new RecoveryFiles(data)).exists();
     }
 }

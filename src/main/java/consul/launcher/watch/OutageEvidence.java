@@ -1,12 +1,12 @@
 package consul.launcher.watch;
 
+import consul.launcher.datadir.MarkFile;
 import consul.launcher.datadir.RecoveryFiles;
 import consul.launcher.dispatch.ServerSearch;
 import consul.launcher.health.AgentCondition;
 import consul.launcher.health.TaskHealth;
 import consul.launcher.log.Log;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,14 +17,10 @@ import java.util.function.Supplier;
 /// task on its data saw the quorum end, or if EC2 doesn't say that the voters' instances run.
 final class OutageEvidence {
 
-    /// Exists from the time when a task that had passed its check found the quorum lost, until the server works again.
-    /// A task that never passed doesn't write it, or the next task of a failing deployment would pass.
-    static final String MARK = "launcher/quorum-lost";
-
     /// Each search starts an operator.
     private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(30);
 
-    private final RecoveryFiles files;
+    private final MarkFile mark;
     private final Supplier<ServerSearch> search;
     private final InstantSource clock;
     private final Log log;
@@ -34,11 +30,11 @@ final class OutageEvidence {
     private Instant nextSearch = Instant.MIN;
 
     OutageEvidence(RecoveryFiles files, Supplier<ServerSearch> search, InstantSource clock, Log log) {
-        this.files = files;
+        this.mark = MarkFile.quorumLost(files);
         this.search = search;
         this.clock = clock;
         this.log = log.withoutRepetitions();
-        this.isMarked = Files.exists(files.path(MARK));
+        this.isMarked = mark.exists();
     }
 
     /// See [consul.launcher.health.ConditionProbe].
@@ -62,16 +58,17 @@ final class OutageEvidence {
         }
     }
 
-    /// Keeps the mark for the next task.
+    /// Keeps the mark for the next task. A task that never passed doesn't write it, or the next task of a failing
+    /// deployment would pass.
     void record(TaskHealth health) {
         AgentCondition condition = health.condition().state();
         boolean hasLeader = condition == AgentCondition.WORKING || condition == AgentCondition.VOTE_UNKNOWN;
         try {
             if (!isMarked && health.admitted() && condition == AgentCondition.SURVIVING) {
-                files.write(MARK, "");
+                mark.write();
                 isMarked = true;
             } else if (isMarked && hasLeader) {
-                files.delete(MARK);
+                mark.delete();
                 isMarked = false;
             }
         } catch (IOException e) {

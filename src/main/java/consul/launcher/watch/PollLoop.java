@@ -130,7 +130,7 @@ final class PollLoop {
         if (agent.features().contains(Feature.SNAPSHOTS)) {
             attempt(() -> showStateOfSnapshots(health.leader()));
         }
-        boolean defersBootstrap = bootstrap.poll(health);
+        boolean defersBootstrap = bootstrap.poll(health, agent.operators().hasReplied(Duty.QUORUM));
         Optional<Instant> tokenMissingSince =
                 tokens.poll(health, tracker.faultOfLog().isPresent());
         dispatch(health.withDeferredBootstrap(defersBootstrap).withTokenMissingSince(tokenMissingSince));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class BootstrapConsulIT extends WithTaggedServers {
 
+    private static final String DENY = "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\"}, ";
     private static final String BLOCKED = "bootstrap blocked: " + instance(1) + " may hold the data";
 
     /// `-hcl` is the strongest way to set the number.
@@ -93,13 +94,23 @@ final class BootstrapConsulIT extends WithTaggedServers {
     /// Each has another HTTP port, so no launcher reaches the other's API. Its token is of no use either.
     @Test
     void bootstrapsServersThatCanAskEachOtherOnlyByRpc() {
-        prepare("127.0.142.", 2, "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\"}, ");
+        prepare("127.0.142.", 2, DENY);
 
         LocalAgent first = startServer(1);
         startServer(2, "-http-port=8510");
 
         first.awaitPeers(2);
         awaitReady(first);
+    }
+
+    /// As before `consul acl bootstrap`. Without a token, the launcher can't read the members.
+    @Test
+    void bootstrapsWithoutATokenBesideAClientOfTheServersGroup() {
+        prepare("127.0.148.", 1, DENY);
+        launch(2, "servers");
+        cluster.start(LocalAgent.Spec.client(instance(2), server(2).address()), variables, "-http-port=8510");
+
+        startServer(1).awaitPeers(1);
     }
 
     @Test

@@ -28,6 +28,11 @@ final class RecordedOperators implements Operators {
     }
 
     @Override
+    public boolean hasReplied(Duty duty) {
+        return true;
+    }
+
+    @Override
     public boolean isDone(Duty duty) {
         return causes().contains(Need.Cause.LEFT);
     }

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.consul.AgentReport;
 import consul.launcher.consul.Member;
 import consul.launcher.consul.PeerProbe;
 import consul.launcher.log.Docs;
@@ -50,7 +51,7 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         SILENT(
                 "{} may hold the data of an earlier cluster, and doesn't answer",
                 "start it, or let it be reached from here; if it has no data, terminate it or take the tag off it. See"
-                        + " \"An empty cluster\" in " + Docs.page("recovery.md"));
+                        + " \"The first bootstrap\" in " + Docs.page("recovery.md"));
 
         private final String what;
         private final String nextStep;
@@ -106,13 +107,18 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
 
     private Set<String> serversWithData() {
         Set<String> names = new TreeSet<>();
-        facts.holders().forEach(holder -> names.add(holder.name()));
+        facts.holders().stream().filter(this::isOfOwnDatacenter).forEach(holder -> names.add(holder.name()));
         probes.forEach((address, probe) -> {
             if (probe == PeerProbe.HAS_PEERS) {
                 names.add(address);
             }
         });
         return names;
+    }
+
+    private boolean isOfOwnDatacenter(AgentReport other) {
+        return facts.self().isEmpty()
+                || facts.self().get().node().datacenter().equals(other.node().datacenter());
     }
 
     /// False where the launcher's token is of no use without a leader.
@@ -154,10 +160,12 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
     }
 
     /// A server whose HTTP API is closed is left to Consul, which asks each server in gossip for its peers by RPC.
+    /// The ports show a client only in place of gossip, since a firewall may refuse connections to a server too.
     private boolean passesProbe(String address, boolean isInGossip) {
         return switch (probes.getOrDefault(address, PeerProbe.SILENT)) {
             case NO_PEERS -> true;
             case RPC_ONLY -> isInGossip;
+            case CLIENT -> !seesGossip();
             case HAS_PEERS, SILENT -> false;
         };
     }

@@ -113,6 +113,29 @@ final class BootstrapTest {
     }
 
     @Test
+    void takesNoServerOfAnotherDatacenterForAnEarlierCluster() {
+        it.instances.put(instance("d"), State.RUNNING);
+        var node = new AgentReport.Node("d", "dc2", 8301, Map.of());
+        var log = Scene.raft(2, 100, Scene.server("d", true));
+        it.reports.put("d", new AgentReport(instance("d"), Scene.id("d"), Scene.address("d"), log, "", node));
+
+        assertEquals(0, secondsUntilBootstrap());
+    }
+
+    @Test
+    void leavesTheBootstrapToConsulIfEveryOperatorIsKilled() {
+        InProcessLauncher launcher = it.launcher();
+        it.onEc2 = launcher::killOperator;
+        it.poll(launcher, 290);
+        assertEquals(List.of(), it.did);
+
+        it.poll(launcher, 300);
+
+        assertEquals(BOOTSTRAP, it.did);
+        assertSaid("gets no answer from its operator");
+    }
+
+    @Test
     void waitsForTheProofOfADeath() {
         it.instances.put(instance("d"), State.TERMINATED);
         it.groups.put(instance("d"), "servers");
@@ -139,7 +162,7 @@ final class BootstrapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_PEERS, 0", "RPC_ONLY, 0", "HAS_PEERS, -1", "SILENT, -1"})
+    @CsvSource({"NO_PEERS, 0", "RPC_ONLY, 0", "HAS_PEERS, -1", "CLIENT, -1", "SILENT, -1"})
     void asksAServerInGossipWithoutATokenIfItGivesNoReport(PeerProbe probe, long seconds) {
         it.reports.remove("b");
         it.probes.put("b", probe);
@@ -188,6 +211,18 @@ final class BootstrapTest {
         assertEquals(List.of("stop", "start to bootstrap", "stop", "start"), it.did);
 
         assertTrue(it.pollUntil(launcher, () -> it.did.getLast().equals("start to bootstrap")));
+    }
+
+    /// Release 0.3.0 kept the same file for as long as a new cluster wasn't ready.
+    @Test
+    void deletesALeftoverMarkOfAServerWithDataWithoutRestartingIt() {
+        it.disk.texts.put("launcher/founder", "");
+        it.raft("a", 100);
+
+        it.poll(it.launcher(), 5);
+
+        assertEquals(List.of(), it.did);
+        assertFalse(it.disk.texts.containsKey("launcher/founder"));
     }
 
     @Test

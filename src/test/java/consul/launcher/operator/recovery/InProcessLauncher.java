@@ -125,7 +125,7 @@ final class InProcessLauncher {
             }
             Health health = tracker.health(world.lifecycle());
             inBootstrapPoll = true;
-            health = health.withDeferredBootstrap(bootstrap.poll(health));
+            health = health.withDeferredBootstrap(bootstrap.poll(health, agenda.hasReplied(Duty.QUORUM)));
             inBootstrapPoll = false;
             cleanUpAfterKilledOperator();
             agenda.takeDue(new WakeRule(profile, health).needs(), health).forEach(this::perform);
