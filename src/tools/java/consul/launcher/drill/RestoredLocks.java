@@ -83,7 +83,7 @@ final class RestoredLocks {
         stage.note(current + " is the primary, and has rows that its replica lacks");
 
         register(OLD_ADDRESS);
-        stage.until("the names to be cached", () -> isDnsRight(OLD_ADDRESS));
+        stage.until("the names to be cached", () -> isTaggedAsPrimary(clients.getLast()) && isDnsRight(OLD_ADDRESS));
         stage.endWrites();
     }
 
@@ -105,6 +105,7 @@ final class RestoredLocks {
                         "times with two primaries", twoPrimaries.periodsOf(true).size(), 0);
                 Duration wrong = dns.periodsOf(true).stream().reduce(Duration.ZERO, Duration::plus);
                 stage.figure("DNS is wrong after the registration for", wrong, LONGEST_WRONG_DNS);
+                stage.figure("the tag primary is on the primary", String.valueOf(isTaggedAsPrimary(clients.getLast())));
             }
         }
     }
@@ -130,10 +131,17 @@ final class RestoredLocks {
         return isInCatalog() && !isDnsRight(NEW_ADDRESS);
     }
 
+    /// Patroni's tags may stay those of the snapshot, as docs/applications.md says. DNS must follow the catalog.
     private boolean isDnsRight(String ofMoving) {
-        String ofPrimary = clients.getLast().spec().address();
+        LocalAgent tagged = isTaggedAsPrimary(clients.getLast()) ? clients.getLast() : clients.getFirst();
+        String ofPrimary = tagged.spec().address();
         return clients.stream()
                 .allMatch(client -> resolves(client, MOVING, ofMoving) && resolves(client, PRIMARY, ofPrimary));
+    }
+
+    private boolean isTaggedAsPrimary(LocalAgent client) {
+        String path = "/v1/catalog/service/" + Patroni.SERVICE + "?tag=primary";
+        return server().get(path).orElse("").contains(client.spec().id());
     }
 
     private static boolean resolves(LocalAgent client, String service, String address) {

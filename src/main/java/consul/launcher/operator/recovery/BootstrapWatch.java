@@ -47,6 +47,11 @@ final class BootstrapWatch {
         this.evidence = evidence;
     }
 
+    /// Whether Consul was restarted to bootstrap, and hasn't opened its API or has just bootstrapped.
+    boolean isUnderWay() {
+        return context.now().isBefore(attemptEnds) && !hasNoPeers();
+    }
+
     /// Called every second.
     void poll(Step step) throws IOException {
         if (context.now().isBefore(attemptEnds) || !isLookDue() || !hasNoPeers()) {

@@ -98,6 +98,10 @@ public final class QuorumTask implements Task {
         }
         if (step.need().cause() == Need.Cause.NO_RAFT_DATA) {
             bootstrap.poll(step);
+            if (bootstrap.isUnderWay()) {
+                // The watch of the outage would warn of the Consul that is just being restarted.
+                return Next.NEXT_POLL;
+            }
         }
         if (outage == null || !outage.isAbout(step.need())) {
             outage = OutageWatch.begin(context, evidence, reporter, verifier, step.call());
