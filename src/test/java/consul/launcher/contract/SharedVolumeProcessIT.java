@@ -8,6 +8,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,26 @@ final class SharedVolumeProcessIT extends WithScenario {
 
             assertEquals(1, next.programs().calls("consul").size());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"supervise", "exec"})
+    void storesTheChecksAgainAfterAKillDuringTheirHandover(String mode) throws IOException {
+        Path checks = Files.createDirectories(scenario.data().resolve("checks"));
+        Path copies = Files.createDirectories(scenario.data().resolve("launcher"));
+        Files.writeString(copies.resolve("check-0a"), "deleted by Consul");
+        Files.writeString(copies.resolve("check-0b"), "replaced");
+        Files.writeString(checks.resolve("0b"), "registered anew");
+        Path definitions = Files.createDirectories(scenario.config()).resolve("launcher-checks.json");
+        Files.writeString(definitions, "{\"checks\": []}");
+
+        next.with("CONSUL_LAUNCHER_MODE", mode).start("agent").await().exits(0);
+
+        assertEquals("deleted by Consul", Files.readString(checks.resolve("0a")));
+        assertEquals("registered anew", Files.readString(checks.resolve("0b")));
+        assertFalse(Files.exists(copies.resolve("check-0a")));
+        assertFalse(Files.exists(copies.resolve("check-0b")));
+        assertFalse(Files.exists(definitions));
     }
 
     @Test

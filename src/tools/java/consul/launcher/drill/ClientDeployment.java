@@ -63,7 +63,7 @@ final class ClientDeployment implements AutoCloseable {
                 apis.stream().mapToInt(api -> api.periodsOf(false).size()).sum());
         stage.figure("no API, longest", longestAbsence(apis), LONGEST_HANDOVER);
         stage.figure("own services out, longest with a TTL check", longestAbsence(listedByTtl), Duration.ZERO);
-        stage.figure("with an HTTP check", longestAbsence(listedByHttp));
+        stage.figure("with an HTTP check", longestAbsence(listedByHttp), Duration.ZERO);
     }
 
     /// The new revision trusts another authority, which only shows when its Consul runs.

@@ -20,7 +20,9 @@ import consul.launcher.common.variable.Problem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -140,6 +142,19 @@ public final class ConsulClient {
     /// The raft addresses of the configuration's servers. A client agent asks a server for them.
     public ApiAnswer<List<String>> peers() {
         return transport.list(get("/v1/status/peers"), Json::text);
+    }
+
+    /// The status of each of the agent's checks that the token may see, by the check's id.
+    public ApiAnswer<Map<String, String>> checkStatuses(Duration limit) {
+        ApiRequest request =
+                get("/v1/agent/checks").needing("service = \"read\"").within(limit);
+        return transport.json(request, checks -> {
+            Map<String, String> statuses = new HashMap<>();
+            for (JsonNode check : checks) {
+                statuses.put(Json.text(check, "CheckID"), Json.text(check, "Status"));
+            }
+            return statuses;
+        });
     }
 
     /// The agent's own node id. Parses nothing else: whether a server is ready must not depend on how its version

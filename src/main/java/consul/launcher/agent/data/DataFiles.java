@@ -124,6 +124,14 @@ public class DataFiles {
         });
     }
 
+    /// Creates a hard link to a file in any of the directories, unless `to` exists.
+    void linkIfMissing(String from, String to) throws IOException {
+        createDirectoryOf(to);
+        if (!exists(to)) {
+            change(to, link -> access(from, (_, file) -> Files.createLink(link, file)));
+        }
+    }
+
     /// Deletes a file or a whole directory, if it exists.
     public void delete(String name) throws IOException {
         if (exists(name)) {

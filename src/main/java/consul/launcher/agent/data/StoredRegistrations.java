@@ -37,6 +37,19 @@ public record StoredRegistrations(DataFiles files) {
         return services;
     }
 
+    /// The checks of the stored services, in the default namespace.
+    public List<StoredCheck> checksOfServices() throws IOException {
+        List<String> services = services().stream().map(Service::id).toList();
+        List<StoredCheck> checks = new ArrayList<>();
+        for (String name : namesIn("checks")) {
+            var check = new StoredCheck(name.substring(name.indexOf('/') + 1), read(name));
+            if (check.isInDefaultNamespace() && services.contains(check.serviceId())) {
+                checks.add(check);
+            }
+        }
+        return checks;
+    }
+
     /// Removes these tokens from the files, and returns how many had one. Consul reads them at a start or a reload.
     int removeTokens(Predicate<String> isOutdated) throws IOException {
         int changed = 0;

@@ -15,13 +15,15 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/// The files that the launcher writes into the configuration directory: `local.json` and Consul's secrets.
+/// The files that the launcher writes into the configuration directory: `local.json`, and those with secrets.
 ///
 /// The launcher removes a `local.json` only if it wrote that file itself and the file is unchanged. To recognise the
 /// file, it stores a checksum of the content in the microseconds of the modification time. A marker file wouldn't work:
 /// with `-config-format` Consul reads every file in that directory, and any other directory may belong to another
 /// volume, or not exist. On a file system without microseconds the file counts as the user's, and stays.
 public final class ConfigFile {
+
+    static final String OWNER_ONLY = "rw-------";
 
     private ConfigFile() {}
 
@@ -45,10 +47,18 @@ public final class ConfigFile {
         }
     }
 
+    /// Writes a file that only the user with these privileges can read.
+    public static void writeSecret(Path file, String content, Privileges reader) throws IOException {
+        Optional<FileOwner> owner = reader instanceof Privileges.Dropped dropped
+                ? Optional.of(new FileOwner(dropped.uid(), dropped.gid()))
+                : Optional.empty();
+        write(file, content, owner, OWNER_ONLY);
+    }
+
     /// Replaces the file atomically. Until the new file has its final mode, only its owner can read it.
     static void write(Path file, String content, Optional<FileOwner> owner, String mode) throws IOException {
         byte[] bytes = bytes(content);
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY));
         Path temporary = Files.createTempFile(file.resolveSibling(""), file.getFileName() + ".", ".tmp", ownerOnly);
         try {
             // Never write through a link that Consul's user may have put there meanwhile.

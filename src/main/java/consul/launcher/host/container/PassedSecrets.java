@@ -15,8 +15,6 @@ import java.util.Optional;
 /// `_FILE` secret was rotated.
 public final class PassedSecrets implements SetupStep.Change {
 
-    private static final String OWNER_ONLY = "rw-------";
-
     private final Path file;
     private final Optional<FileOwner> owner;
 
@@ -63,9 +61,9 @@ public final class PassedSecrets implements SetupStep.Change {
 
     private void write(GeneratedConfig content) throws IOException {
         for (Secret pem : content.tlsFiles()) {
-            ConfigFile.write(tlsDirectory().resolve(pem.key()), pem.value(), owner, OWNER_ONLY);
+            ConfigFile.write(tlsDirectory().resolve(pem.key()), pem.value(), owner, ConfigFile.OWNER_ONLY);
         }
-        ConfigFile.write(file, content.json(), owner, OWNER_ONLY);
+        ConfigFile.write(file, content.json(), owner, ConfigFile.OWNER_ONLY);
     }
 
     /// Creates the directory if it is missing. Fails if a link is in its place.

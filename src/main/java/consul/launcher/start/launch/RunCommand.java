@@ -56,7 +56,7 @@ public final class RunCommand {
             try (DataDirectory data = dataDirectory(plan)) {
                 if (trySetUp(plan, data)) {
                     new EmptyClusterGuard(plan, context).run();
-                    return supervise(plan, watch(plan, data));
+                    return superviseWithChecks(plan, watch(plan, data));
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
                 waitUntilFree(data, () -> takeover.poll(plan));
@@ -103,7 +103,7 @@ public final class RunCommand {
             }
             new EmptyClusterGuard(plan, context).run();
             watch(plan, data);
-            return supervise(plan, NO_WATCH);
+            return superviseWithChecks(plan, NO_WATCH);
         }
     }
 
@@ -141,6 +141,7 @@ public final class RunCommand {
                 apply(step);
             }
         }
+        new CheckHandover(plan, context).finish();
         new TokenHandover(plan, log).run();
         return true;
     }
@@ -161,6 +162,14 @@ public final class RunCommand {
             return NO_WATCH;
         }
         return new AgentWatchFactory(plan, context).create(data.readyFile(), data.healthFile());
+    }
+
+    private int superviseWithChecks(LaunchPlan plan, SupervisorListener watch) {
+        var checks = new CheckHandover(plan, context);
+        checks.begin(takeover.checkStatuses());
+        int exitCode = supervise(plan, watch);
+        checks.finish();
+        return exitCode;
     }
 
     private int supervise(LaunchPlan plan, SupervisorListener watch) {

@@ -1,0 +1,139 @@
+package consul.launcher.start.launch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.agent.command.ConsulVersion;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.CheckCopies;
+import consul.launcher.agent.data.DataFiles;
+import consul.launcher.agent.data.StoredCheck;
+import consul.launcher.agent.data.StoredRegistrations;
+import consul.launcher.common.files.FileErrors;
+import consul.launcher.common.json.Json;
+import consul.launcher.common.log.Log;
+import consul.launcher.host.container.ConfigFile;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.plan.LaunchPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// Keeps the instance's services in discovery when this launcher takes over from a running client.
+///
+/// Consul begins a stored check as critical, and first runs it at a random time within its interval. Only a check in
+/// its configuration can begin with another status. So for this one start the launcher defines the same checks there,
+/// with their last status. As soon as Consul has read them, they become stored checks again.
+final class CheckHandover {
+
+    private static final String FILE = "launcher-checks.json";
+
+    /// Short, so that the checks are stored again before an application can deregister one.
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private final Log log;
+    private final Path directory;
+    private final Path file;
+    private final CheckCopies copies;
+
+    CheckHandover(LaunchPlan plan, LauncherContext context) {
+        this.plan = plan;
+        this.context = context;
+        this.log = context.log();
+        this.directory = context.settings().container().configDirectory().value();
+        this.file = directory.resolve(FILE);
+        this.copies = new CheckCopies(new DataFiles(plan.dataDirectory()));
+    }
+
+    /// Call before Consul starts.
+    ///
+    /// @param statuses by the check's id, as the previous agent has just reported them
+    void begin(Map<String, String> statuses) {
+        if (statuses.isEmpty()) {
+            return;
+        }
+        try {
+            Map<String, ObjectNode> definitions = new TreeMap<>();
+            for (StoredCheck check : candidates()) {
+                Optional<ObjectNode> definition =
+                        Optional.ofNullable(statuses.get(check.id())).flatMap(check::definition);
+                if (definition.isPresent()) {
+                    copies.keep(check);
+                    definitions.put(check.id(), definition.get());
+                }
+            }
+            if (!definitions.isEmpty()) {
+                define(definitions);
+            }
+        } catch (IOException e) {
+            log.warn("checks are critical until they run, since their status can't be passed to Consul: "
+                    + FileErrors.describe(e));
+            finish();
+        }
+    }
+
+    /// The stored checks that behave the same if the configuration defines them.
+    private List<StoredCheck> candidates() throws IOException {
+        List<String> arguments = plan.agentArguments();
+        if (!arguments.contains("-config-dir=" + directory)) {
+            return List.of();
+        }
+        // Consul would give this token to a check of its configuration that has none.
+        boolean replacesEmptyToken = ExplicitSettings.of(arguments).has("acl.tokens.config_file_service_registration");
+        Supplier<ConsulVersion> version = ConsulVersion.askOnce(context.runner());
+        return new StoredRegistrations(copies.files())
+                .checksOfServices().stream()
+                        .filter(check -> !replacesEmptyToken || !check.token().isEmpty())
+                        .filter(check -> !check.isNamedByMd5() || version.get().isBefore(1, 11))
+                        .toList();
+    }
+
+    private void define(Map<String, ObjectNode> definitions) throws IOException {
+        ObjectNode configuration = Json.newObject();
+        configuration.putArray("checks").addAll(definitions.values());
+        ConfigFile.writeSecret(file, configuration.toString(), plan.privileges());
+        log.info("these checks keep their status until they run: " + definitions.keySet());
+        Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
+    }
+
+    private void finishOnceRead() {
+        try {
+            while (!copies.areOriginalsGone()) {
+                Thread.sleep(PAUSE);
+            }
+            finish();
+        } catch (IOException e) {
+            warnOfUnfinished(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Makes the checks stored ones again. Call it when Consul has ended, and at a start, in case a launcher was
+    /// killed.
+    synchronized void finish() {
+        if (!plan.keepsData()) {
+            return;
+        }
+        try {
+            // The definitions go first: with them, a reload would delete the stored checks again.
+            if (Files.exists(file)) {
+                Files.delete(file);
+            }
+            copies.putBack();
+        } catch (IOException e) {
+            warnOfUnfinished(e);
+        }
+    }
+
+    private void warnOfUnfinished(IOException e) {
+        log.warn("checks that were handed over aren't stored again, so the next start tries that: "
+                + FileErrors.describe(e));
+    }
+}

@@ -1,0 +1,164 @@
+package consul.launcher.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import consul.launcher.common.json.Json;
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.LocalAgent;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// What becomes of the applications' checks when a waiting launcher takes a client over.
+@Execution(ExecutionMode.CONCURRENT)
+final class CheckHandoverConsulIT extends WithSnapshots {
+
+    private static final int CLIENT = 4;
+
+    /// The check doesn't run during the test, so it shows the status with which the agent began.
+    private static final String RARELY = "\"Interval\": \"100000h\"";
+
+    @Test
+    void checksKeepTheirStatusThroughBothHandoversOfADeployment() {
+        LocalAgent first = startCluster("127.0.86.11");
+        register(first, "http", "\"HTTP\": \"http://127.0.0.1:1/\", \"Status\": \"passing\", " + RARELY);
+        register(first, "tcp", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"warning\", " + RARELY);
+        register(first, "grpc", "\"GRPC\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
+        register(first, "dead", "\"HTTP\": \"http://127.0.0.1:1/\", \"Status\": \"critical\", " + RARELY);
+        var expected = Map.of("http", "passing", "tcp", "warning", "grpc", "passing", "dead", "critical");
+
+        LocalAgent standby = takeOver(first);
+        assertEquals(expected, statuses(standby), standby::logTail);
+
+        LocalAgent next = startClient(CLIENT);
+        standby.process().await();
+        assertEquals(expected, statuses(ready(next)), next::logTail);
+    }
+
+    @Test
+    void aCheckThatWasHandedOverRunsAsRegisteredAndTurnsCritical() throws IOException {
+        LocalAgent first = startCluster("127.0.86.12");
+        var accepted = new AtomicReference<>("POST [a, b] ${ping}");
+        HttpServer application = serve(first, accepted);
+        try {
+            register(first, "web", """
+                    "HTTP": "http://%s:%d/", "Method": "POST", "Header": {"X-Probe": ["a", "b"]}, "Body": "${ping}",
+                    "Interval": "1s", "Timeout": "20s", "FailuresBeforeCritical": 2, "TLSSkipVerify": true,
+                    "DeregisterCriticalServiceAfter": "30m"
+                    """.formatted(
+                            first.spec().address(), application.getAddress().getPort()));
+            Eventually.until(first::logTail, () -> statuses(first).equals(Map.of("web", "passing")));
+
+            LocalAgent standby = takeOver(first);
+
+            assertTrue(standby.log().contains("keep their status until they run: [service:web]"), standby::logTail);
+            Eventually.until(
+                    standby::logTail,
+                    () -> standby.get("/v1/agent/checks").orElse("").contains("200 OK"));
+            accepted.set("nothing");
+            Eventually.until(
+                    standby::logTail,
+                    () -> standby.get("/v1/health/state/critical").orElse("").contains("503"));
+        } finally {
+            application.stop(0);
+        }
+    }
+
+    @Test
+    void aCheckThatWasHandedOverIsStoredAsBeforeAndCanBeDeregistered() throws IOException {
+        LocalAgent first = startCluster("127.0.86.13");
+        register(first, "kept", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
+        Map<Path, String> stored = storedChecks(first);
+        register(first, "gone", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
+        LocalAgent standby = takeOver(first);
+
+        assertEquals(200, standby.as("").put("/v1/agent/service/deregister/gone", ""));
+        assertEquals(200, standby.put("/v1/agent/reload", ""));
+
+        assertEquals(Map.of("kept", "passing"), statuses(standby), standby::logTail);
+        assertEquals(stored, storedChecks(standby));
+        standby.stop();
+        assertEquals(Map.of("kept", "critical"), statuses(ready(startClient(CLIENT))), "no agent ran before this one");
+    }
+
+    /// Returns the client.
+    private LocalAgent startCluster(String prefix) {
+        prepare(prefix, "");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        variables.putAll(ClusterSecrets.all(cluster));
+        cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
+        ready(startServer(1));
+        variables.put("CONSUL_LEAVE", "with-instance");
+        return ready(startClient(CLIENT));
+    }
+
+    /// The standby joins by tag, so it logs the servers once it has asked the client.
+    private LocalAgent takeOver(LocalAgent client) {
+        Map<String, String> ofStandby = new TreeMap<>(variables);
+        ofStandby.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        ofStandby.put("CONSUL_STANDBY", "true");
+        ofStandby.put("CONSUL_LOCAL_CONFIG", "{}");
+        LocalAgent standby = cluster.start(client.spec(), ofStandby);
+        standby.awaitLog("the servers for a takeover are");
+        client.stop();
+        return ready(standby);
+    }
+
+    private static LocalAgent ready(LocalAgent agent) {
+        Eventually.until(agent::logTail, () -> agent.isReady() && agent.leader().isPresent());
+        return agent;
+    }
+
+    private static void register(LocalAgent client, String service, String check) {
+        String body = "{\"Name\": \"%s\", \"Check\": {%s}}".formatted(service, check);
+        Eventually.until(client::logTail, () -> client.as("").put("/v1/agent/service/register", body) == 200);
+    }
+
+    /// Answers 200 to the request with the accepted method, header and body, and 503 to any other.
+    private static HttpServer serve(LocalAgent client, AtomicReference<String> accepted) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(client.spec().address(), 0), 0);
+        server.createContext("/", exchange -> {
+            List<String> header = exchange.getRequestHeaders().get("X-Probe");
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            String request = exchange.getRequestMethod() + " " + header + " " + body;
+            exchange.sendResponseHeaders(request.equals(accepted.get()) ? 200 : 503, -1);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+
+    /// By the service's name.
+    private static Map<String, String> statuses(LocalAgent agent) {
+        Map<String, String> statuses = new TreeMap<>();
+        Json.objectOrMissing(agent.get("/v1/agent/checks").orElse(""))
+                .forEach(check -> statuses.put(
+                        check.path("ServiceName").asText(), check.path("Status").asText()));
+        return statuses;
+    }
+
+    private static Map<Path, String> storedChecks(LocalAgent agent) throws IOException {
+        Map<Path, String> stored = new TreeMap<>();
+        try (Stream<Path> files = Files.list(agent.data().resolve("checks"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                stored.put(file, Files.readString(file));
+            }
+        }
+        assertFalse(stored.isEmpty(), "Consul stores its checks elsewhere");
+        return stored;
+    }
+}
