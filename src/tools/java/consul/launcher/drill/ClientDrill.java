@@ -85,12 +85,23 @@ record ClientDrill(Stage stage) {
         cut.heal();
         Instant connected = Instant.now();
         awaitListed(application);
+        awaitMembership(client);
         stage.figure("a forgotten client is back after", connected, Instant.now());
 
         stage.lose(client, "terminate");
         Instant lost = Instant.now();
         awaitForgotten(client);
         stage.figure("a vanished client is forgotten after", lost, Instant.now());
+    }
+
+    /// A client can register its services before gossip has it back. Consul only forgets a node that has `serfHealth`.
+    private void awaitMembership(LocalAgent client) {
+        LocalAgent server = stage.servers().getFirst();
+        stage.until(
+                client + " to be a member again",
+                () -> server.get("/v1/health/node/" + client.spec().id())
+                        .orElse("")
+                        .contains("serfHealth"));
     }
 
     private void awaitForgotten(LocalAgent client) {
