@@ -358,12 +358,12 @@ enum Scenario {
         requireNothingApplied(stage);
     }
 
-    /// It is no voter yet, and its log wasn't seen to be complete.
+    /// It is no voter yet, and its log wasn't seen to be complete. The entry that added it bounds the loss; without
+    /// that entry the recovery waits for a person.
     private static void newcomer(Stage stage) {
         List<LocalAgent> old = stage.servers();
         LocalAgent first = stage.launch();
-        stage.until(
-                "data on " + first, () -> first.get("/v1/kv/drill/?keys&stale").isPresent());
+        stage.until("the log of " + first + " to name it", first::isInOwnRaftConfiguration);
         old.forEach(agent -> stage.lose(agent, "terminate"));
         Instant lost = Instant.now();
         stage.launch();

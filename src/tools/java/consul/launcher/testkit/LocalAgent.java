@@ -153,6 +153,12 @@ public final class LocalAgent {
                 .toList();
     }
 
+    /// Whether its log has the entry that added it. This reads raft's statistics, since a new server passes even
+    /// stale reads on to the leader.
+    public boolean isInOwnRaftConfiguration() {
+        return get("/v1/agent/self").orElse("").contains(" Address:" + spec.address() + ":");
+    }
+
     /// A member of the cluster as an agent sees it.
     ///
     /// @param address IP address and gossip port
