@@ -7,6 +7,7 @@ import consul.launcher.testkit.Unchecked;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /// An application beside a client. It registers two services once, without a token, each with an HTTP check.
@@ -19,6 +20,7 @@ final class Application implements AutoCloseable {
 
     private final LocalAgent client;
     private final HttpServer server;
+    private final AtomicInteger steadyChecks = new AtomicInteger();
     private volatile Instant failedAt = Instant.MAX;
 
     Application(LocalAgent client) {
@@ -29,11 +31,16 @@ final class Application implements AutoCloseable {
     Application(LocalAgent client, String address) {
         this.client = client.as("");
         this.server = Unchecked.io(() -> HttpServer.create(new InetSocketAddress(address, 0), 0));
-        serve(steady(), () -> true);
+        serve(steady(), this::passSteadyCheck);
         serve(failing(), () -> failedAt.equals(Instant.MAX));
         server.start();
         register(steady());
         register(failing());
+    }
+
+    private boolean passSteadyCheck() {
+        steadyChecks.incrementAndGet();
+        return true;
     }
 
     private void serve(String service, BooleanSupplier isHealthy) {
@@ -58,6 +65,11 @@ final class Application implements AutoCloseable {
     /// The service that is always healthy.
     String steady() {
         return "steady-" + client.spec().id();
+    }
+
+    /// Whether the steady service has been passing for a whole interval.
+    boolean isSettled() {
+        return steadyChecks.get() >= 2;
     }
 
     /// The service that is healthy until [#fail] is called.

@@ -153,6 +153,8 @@ final class ClientDeployment implements AutoCloseable {
                 other.spec().address(),
                 stage.cluster().share("resolver-" + other.spec().id()));
         closers.push(resolver::close);
+        // A handover misses a change of status in its last second, and a new check begins as critical.
+        stage.until("the HTTP check to pass twice", checked::isSettled);
         stage.until("the services to be found", () -> isListed(checked.steady()) && isListed(beating.service()));
         stage.until("the name to be in use", () -> lookUp(resolver, beating, client) == Outcome.RIGHT);
 
