@@ -15,9 +15,12 @@ public final class Eventually {
 
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
-    /// A condition that starts processes takes at most a fourth of the time, so that what is waited for gets the
-    /// rest.
+    /// A condition that starts processes takes a fourth of the time, so that what is waited for gets the rest.
     private static final int PAUSES = 3;
+
+    /// The longest pause. A try can be slow without being work: Consul holds a request for 7 s while it has no
+    /// leader. What comes true in a pause is seen only after it, which a drill would count as Consul's time.
+    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private Eventually() {}
 
@@ -62,7 +65,8 @@ public final class Eventually {
             if (System.nanoTime() - start > within.toNanos()) {
                 throw new AssertionError("waited " + within.toMillis() + " ms for " + what.get(), failure);
             }
-            LockSupport.parkNanos(Math.max(POLL_NANOS, PAUSES * (System.nanoTime() - asked)));
+            long tryNanos = System.nanoTime() - asked;
+            LockSupport.parkNanos(Math.clamp(PAUSES * tryNanos, POLL_NANOS, MAX_PAUSE_NANOS));
             if (Thread.currentThread().isInterrupted()) {
                 throw new AssertionError("interrupted while waiting for " + what.get());
             }
