@@ -1,5 +1,6 @@
 package consul.launcher.operator.snapshot;
 
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The id of a cluster and the instances of its servers, as a line of text in the store.
@@ -19,8 +22,9 @@ record ClusterMarker(String id, Instant at, Set<String> servers) {
     /// The file in the store that names the cluster which owns the snapshots.
     static final String OWNER = "cluster";
 
-    /// The file in the store that lists the clusters that want to restore a snapshot.
-    static final String CLAIMS = "restore";
+    /// The files in the store that name the clusters that want to restore a snapshot. Each cluster has its own, so none
+    /// overwrites another's claim. Up to release 0.3.0 all wrote into `restore`.
+    private static final Pattern CLAIM = Pattern.compile("restore(-[0-9a-f-]{36})?");
 
     ClusterMarker {
         servers = Set.copyOf(servers);
@@ -31,7 +35,23 @@ record ClusterMarker(String id, Instant at, Set<String> servers) {
     }
 
     static List<ClusterMarker> claimsIn(SnapshotStore store) throws SnapshotException {
-        return read(store, CLAIMS);
+        List<ClusterMarker> claims = new ArrayList<>();
+        for (String name : store.names()) {
+            if (CLAIM.matcher(name).matches()) {
+                claims.addAll(read(store, name));
+            }
+        }
+        return claims;
+    }
+
+    /// Adds or renews this cluster's claim.
+    void claim(SnapshotStore store) throws SnapshotException {
+        store.writeText("restore-" + hashOf(id), line());
+    }
+
+    /// What stands for a cluster in a file's name. Not the id itself, since anybody may write the key with the id.
+    static UUID hashOf(String id) {
+        return UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
     }
 
     static String text(List<ClusterMarker> markers) {

@@ -103,6 +103,15 @@ record FileSnapshotStore(Path directory) implements SnapshotStore {
     }
 
     @Override
+    public List<String> names() throws SnapshotException {
+        try {
+            return files().stream().map(file -> file.getFileName().toString()).toList();
+        } catch (IOException e) {
+            throw failure("list", directory, e);
+        }
+    }
+
+    @Override
     public Optional<String> readText(String name) throws SnapshotException {
         Path file = directory.resolve(name);
         try {

@@ -15,18 +15,15 @@ import consul.launcher.operator.snapshot.RestorePolicy.Restore;
 import consul.launcher.operator.snapshot.RestorePolicy.StartNew;
 import consul.launcher.operator.task.Decision;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /// One attempt to restore a lost cluster's snapshot into a new cluster. It gathers the facts, and carries out what the
@@ -45,8 +42,8 @@ record LostClusterRestore(
         InstantSource clock,
         Log log) {
 
-    /// The time between writing this cluster's claim and the last check for other claims. Another cluster needs less
-    /// time than this to write its claim.
+    /// The time between writing this cluster's claim and the last check for other claims. Of two clusters that begin
+    /// together neither then restores, instead of the quicker one.
     private static final Duration CLAIM_PAUSE = Duration.ofSeconds(3);
 
     /// How many kinds of entries the description of a snapshot names.
@@ -100,15 +97,11 @@ record LostClusterRestore(
                 .anyMatch(each -> each.name().datacenter().equals(self.agent().datacenter()));
     }
 
-    /// Adds or renews this cluster's claim, and keeps those of others.
     private void claim(String newClusterId) throws IOException {
         List<StoreOwner.Server> servers = new AliveServers(observer.agents()).find(_ -> true);
         Set<String> instances =
                 servers.stream().map(StoreOwner.Server::instance).collect(Collectors.toSet());
-        List<ClusterMarker> claims = new ArrayList<>(ClusterMarker.claimsIn(store));
-        claims.removeIf(claim -> claim.id().equals(newClusterId));
-        claims.add(new ClusterMarker(newClusterId, clock.instant(), instances));
-        store.writeText(ClusterMarker.CLAIMS, ClusterMarker.text(claims));
+        new ClusterMarker(newClusterId, clock.instant(), instances).claim(store);
     }
 
     private Result decideAndAct(Attempt attempt) throws IOException, InterruptedException {
@@ -190,11 +183,9 @@ record LostClusterRestore(
         return PreparedSnapshot.of(download.name(), download.file(), copy, clock.instant(), log);
     }
 
-    /// Each attempt of a cluster writes the same file. The file's name has only a hash of the id, since anybody may
-    /// write the key with the id.
+    /// Each attempt of a cluster writes the same file.
     private void saveNewState(Attempt attempt) throws IOException {
-        UUID hash = UUID.nameUUIDFromBytes(attempt.newClusterId().getBytes(StandardCharsets.UTF_8));
-        String name = "replaced-" + hash + ".snap";
+        String name = "replaced-" + ClusterMarker.hashOf(attempt.newClusterId()) + ".snap";
         Path file = attempt.scratch().newFile();
         cluster.save(file);
         store.putAside(name, file);

@@ -185,20 +185,15 @@ final class RestorePolicy {
         return Optional.empty();
     }
 
-    /// Each cluster writes its claim before it reads the others.
+    /// Each cluster writes its claim before it reads the others, so the later of two sees the earlier.
     private Optional<Decision<Action>> checkUncontested() {
-        boolean hasOwnClaim = false;
         List<String> rivals = new ArrayList<>();
         for (ClusterMarker claim : facts.store().claims()) {
             boolean isRecent = facts.at().isBefore(claim.at().plus(CLAIM_LIFE));
-            if (claim.id().equals(facts.content().newClusterId())) {
-                hasOwnClaim = true;
-            } else if (isRecent && !areGone(claim.servers())) {
+            boolean isOwn = claim.id().equals(facts.content().newClusterId());
+            if (!isOwn && isRecent && !areGone(claim.servers())) {
                 rivals.add("that of " + String.join(", ", new TreeSet<>(claim.servers())));
             }
-        }
-        if (facts.isAutomatic() && !hasOwnClaim) {
-            return blocked(RestoreObstacle.CONTESTED, List.of("its claim took the place of this cluster's"));
         }
         return blockedIfAny(RestoreObstacle.CONTESTED, rivals);
     }

@@ -30,15 +30,24 @@ final class S3SnapshotStore implements SnapshotStore {
     @Override
     public List<StoredSnapshot> list() throws SnapshotException {
         List<StoredSnapshot> found = new ArrayList<>();
-        try {
-            for (S3Bucket.Entry entry : s3.list()) {
-                SnapshotName.parse(entry.name()).ifPresent(name -> found.add(new StoredSnapshot(name, entry.size())));
-            }
-        } catch (AwsException e) {
-            throw failure("list " + place, e);
+        for (S3Bucket.Entry entry : entries()) {
+            SnapshotName.parse(entry.name()).ifPresent(name -> found.add(new StoredSnapshot(name, entry.size())));
         }
         found.sort(Comparator.comparing(StoredSnapshot::name).reversed());
         return found;
+    }
+
+    @Override
+    public List<String> names() throws SnapshotException {
+        return entries().stream().map(S3Bucket.Entry::name).toList();
+    }
+
+    private List<S3Bucket.Entry> entries() throws SnapshotException {
+        try {
+            return s3.list();
+        } catch (AwsException e) {
+            throw failure("list " + place, e);
+        }
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps snapshots, and small text files beside them. Other files in the same place are neither listed nor touched.
+/// Keeps snapshots, and small text files beside them. Other files in the same place are never touched.
 /// Archives are copied between files through a small buffer, whatever their size.
 public interface SnapshotStore {
 
@@ -60,6 +60,9 @@ public interface SnapshotStore {
     }
 
     void delete(StoredSnapshot snapshot) throws SnapshotException;
+
+    /// The names of all files, whatever they are.
+    List<String> names() throws SnapshotException;
 
     /// Reads a small text; empty if there is none with this name.
     Optional<String> readText(String name) throws SnapshotException;

@@ -27,6 +27,8 @@ import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.SnapshotFile;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -49,6 +51,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class LostClusterRestoreTest {
 
     private static final Instant LOST = Instant.parse("2026-12-17T11:30:00Z");
+
+    /// The file into which release 0.3.0 writes its claims.
+    private static final String SHARED_CLAIMS = "restore";
 
     @TempDir
     private Path directory;
@@ -264,6 +269,11 @@ final class LostClusterRestoreTest {
     }
 
     private Result run(Cluster cluster, RecoveryMode mode) throws IOException, InterruptedException {
+        return run(cluster, mode, store);
+    }
+
+    private Result run(Cluster cluster, RecoveryMode mode, SnapshotStore through)
+            throws IOException, InterruptedException {
         Map<String, String> variables = Map.of(
                 "CONSUL_SNAPSHOT_URL",
                 "file://" + directory,
@@ -282,7 +292,7 @@ final class LostClusterRestoreTest {
         Settings settings = Settings.read(new Environment(variables));
         InstantSource clock = () -> now;
         ClusterObserver observer = new ClusterObserver(cluster.instance, cluster, cluster, clock);
-        return new LostClusterRestore(settings, observer, cluster, store, this::sleep, clock, log.log()).run();
+        return new LostClusterRestore(settings, observer, cluster, through, this::sleep, clock, log.log()).run();
     }
 
     private void sleep(Duration time) {
@@ -350,7 +360,8 @@ final class LostClusterRestoreTest {
     @Test
     void readsEachSnapshotIntoAFileOfItsOwn() throws Exception {
         run(new Cluster("i-00000001"), RecoveryMode.AUTO);
-        store.writeText(ClusterMarker.CLAIMS, "");
+        // By then the first claim has expired.
+        now = now.plus(Duration.ofHours(2));
         run(new Cluster("i-00000002"), RecoveryMode.AUTO);
 
         assertEquals(2, Set.copyOf(archives).size(), archives::toString);
@@ -379,7 +390,7 @@ final class LostClusterRestoreTest {
                 result.text().contains("By hand: consul-launcher snapshot restore 20261217T113000Z_dc1_200_"),
                 result.text());
         assertEquals(0, cluster.restored);
-        assertEquals(Optional.empty(), store.readText(ClusterMarker.CLAIMS));
+        assertEquals(List.of(), ClusterMarker.claimsIn(store));
     }
 
     @Test
@@ -441,6 +452,26 @@ final class LostClusterRestoreTest {
     }
 
     @Test
+    void doesNotRestoreIntoASecondClusterWhoseClaimWasSlowToArrive() throws Exception {
+        Cluster slow = new Cluster("i-00000001");
+        Cluster quick = new Cluster("i-00000002");
+        InvocationHandler delaysWrites = (_, method, arguments) -> {
+            if (method.getName().equals("writeText")) {
+                run(quick, RecoveryMode.AUTO);
+            }
+            return method.invoke(store, arguments);
+        };
+        SnapshotStore slowStore = (SnapshotStore) Proxy.newProxyInstance(
+                SnapshotStore.class.getClassLoader(), new Class<?>[] {SnapshotStore.class}, delaysWrites);
+
+        Result result = run(slow, RecoveryMode.AUTO, slowStore);
+
+        assertEquals(1, quick.restored);
+        assertEquals(0, slow.restored);
+        assertTrue(result.text().contains("wants to restore the same snapshots: that of i-00000002"), result.text());
+    }
+
+    @Test
     void restoresOnceWhereTheLaunchersOfTwoLeadersAreAtIt() throws Exception {
         Cluster cluster = new Cluster("i-00000001");
         List<Result> second = new ArrayList<>();
@@ -463,10 +494,9 @@ final class LostClusterRestoreTest {
     void restoresInTheNextRoundWhatThisOneCouldNot() throws Exception {
         Cluster cluster = new Cluster("i-00000001");
         store.writeText(
-                ClusterMarker.CLAIMS,
-                ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-00000002")))));
+                SHARED_CLAIMS, ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-00000002")))));
         assertFalse(run(cluster, RecoveryMode.AUTO).decided());
-        store.writeText(ClusterMarker.CLAIMS, "");
+        store.writeText(SHARED_CLAIMS, "");
         cluster.launcher = new Object();
 
         assertTrue(run(cluster, RecoveryMode.AUTO).decided());

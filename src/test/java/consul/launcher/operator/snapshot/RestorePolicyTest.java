@@ -187,11 +187,6 @@ final class RestorePolicyTest {
                     world.claims.add(new ClusterMarker("other", world.at, Set.of("i-00000007")));
                 }),
                 doubt(
-                        "its own claim is gone",
-                        Guard.UNCONTESTED,
-                        RestoreObstacle.CONTESTED,
-                        world -> world.claims.clear()),
-                doubt(
                         "another launcher has the lock",
                         Guard.LOCK,
                         RestoreObstacle.LOCKED,
