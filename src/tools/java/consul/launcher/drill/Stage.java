@@ -38,6 +38,9 @@ import java.util.stream.IntStream;
 /// The servers of one scenario, on addresses of its own, and what happened to them when.
 final class Stage implements AutoCloseable {
 
+    /// Of each launcher's log: enough for two recovery plans and what led to them.
+    private static final int LINES_SHOWN = 100;
+
     private static final int FIRST = 11;
     private static final int LAST = 29;
     private static final int FIRST_CLIENT = 41;
@@ -154,7 +157,7 @@ final class Stage implements AutoCloseable {
     void figure(String name, Duration time, Duration most) {
         figure(name, time);
         if (time.compareTo(most) > 0) {
-            figure(name + " NOT REACHED", most.toSeconds() + " s");
+            miss(name, most.toSeconds() + " s");
         }
     }
 
@@ -162,8 +165,15 @@ final class Stage implements AutoCloseable {
     void figure(String name, long count, long most) {
         figure(name, count);
         if (count > most) {
-            figure(name + " NOT REACHED", most);
+            miss(name, most);
         }
+    }
+
+    /// Shows the logs, since a miss can rarely be repeated, and the run's files are deleted.
+    private void miss(String name, Object most) {
+        figure(name + " NOT REACHED", most);
+        note(name + " NOT REACHED: " + most);
+        showLogs();
     }
 
     /// A line of the timeline.
@@ -617,7 +627,7 @@ final class Stage implements AutoCloseable {
                     .filter(line -> line.contains("launcher: ") && !line.contains("launcher: flag "))
                     .toList();
             out.println("---- " + agent);
-            lines.subList(Math.max(0, lines.size() - 25), lines.size()).forEach(out::println);
+            lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()).forEach(out::println);
         }
     }
 
