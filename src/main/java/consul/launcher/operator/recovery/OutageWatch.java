@@ -172,6 +172,8 @@ final class OutageWatch {
             boolean wasTried = applier.apply(plan, ordered);
             if (wasTried) {
                 backOffAfterStop();
+            } else {
+                backOff();
             }
         } else if (plan.isVoterHere()) {
             backOff();

@@ -6,6 +6,7 @@ import consul.launcher.operator.task.Decision;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /// The one place that has Consul stopped and changes its raft state. Whatever fails on the way, Consul is started
 /// again with its old state.
@@ -32,7 +33,7 @@ record RecoveryPlanApplier(
 
     /// Copies the raft directory, stops Consul, decides again, writes the plan, and starts Consul with it.
     ///
-    /// @return false if a leader appeared before anything was tried
+    /// @return false if nothing was tried, because a leader appeared or the local agent didn't answer
     boolean apply(RecoveryPlan plan, ApplyOrder ordered) {
         RaftBackup backup = new RaftBackup(
                 context.files(),
@@ -45,8 +46,12 @@ record RecoveryPlanApplier(
             backup.prepare(evidence::pollLeader);
             context.copier().requireRoomForConsul();
             // The second check relies on this answer, and servers may have joined during the copy.
-            evidence.askLocalAgent();
+            boolean hasAnswered = evidence.askLocalAgent().self().toOptional().isPresent();
             if (evidence.pollLeader()) {
+                return false;
+            }
+            if (!hasAnswered) {
+                reporter.decision(new Decision.Blocked<>(BlockedReason.NO_LOCAL_ANSWER, List.of(), ""), "");
                 return false;
             }
             context.log().warn("stopping Consul for a quorum recovery");

@@ -327,6 +327,25 @@ final class QuorumTaskTest {
     }
 
     @Test
+    void doesNotStopConsulUntilItAnswersAgain() {
+        InProcessLauncher launcher = lost();
+        AgentReport own = it.reports.get("a");
+        it.onLog = () -> {
+            if (it.said.has("becomes the only voter")) {
+                it.reports.remove("a");
+            }
+        };
+        assertTrue(it.pollUntil(launcher, () -> it.said.has("did not report its raft state")), it.said::toString);
+        assertEquals(List.of(), it.did);
+
+        it.onLog = () -> {};
+        it.reports.put("a", own);
+        it.poll(launcher, 10);
+
+        assertTrue(it.hasLeader(), it.said::toString);
+    }
+
+    @Test
     void doesNotStopConsulIfALeaderAppearsAfterTheFactsWereGathered() {
         InProcessLauncher launcher = lost();
         it.onAskedForLeader = () -> {
