@@ -138,6 +138,7 @@ final class ClientConsulIT extends WithSnapshots {
         variables.put("CONSUL_SNAPSHOT_INTERVAL", "5s");
         LocalAgent server = ready(startServer(1));
         server.awaitLog("saved snapshot");
+        cluster.awaitVoter(server);
 
         // One more at each look, since a request of the launcher's may have had one of the places.
         holdConnections(server, 20);

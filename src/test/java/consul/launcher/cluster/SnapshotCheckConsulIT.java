@@ -25,10 +25,7 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
         Files.move(store(), directory.resolve("away"));
         LocalCluster.until(
                 first::logTail, () -> cluster.running().stream().anyMatch(any -> showsCheck(any, "critical", "")));
-        for (LocalAgent other : others) {
-            LocalCluster.until(
-                    other::logTail, () -> cluster.ask(other, "ready", "--voter").exitCode() == 0);
-        }
+        others.forEach(cluster::awaitVoter);
 
         first.put("/v1/agent/leave", "");
 

@@ -195,6 +195,11 @@ public final class LocalCluster implements AutoCloseable {
         });
     }
 
+    /// Waits until autopilot lists the server as a healthy voter, which can be seconds after it is ready.
+    public void awaitVoter(LocalAgent server) {
+        until(server::logTail, () -> ask(server, "ready", "--voter").exitCode() == 0);
+    }
+
     private static Optional<LocalAgent> ended(List<LocalAgent> agents) {
         return agents.stream().filter(agent -> !agent.process().isAlive()).findFirst();
     }
