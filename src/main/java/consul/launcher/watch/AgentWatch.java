@@ -40,6 +40,8 @@ public final class AgentWatch implements SupervisorListener {
     /// Null until the `opener` has returned.
     private volatile @Nullable PollLoop loop;
     private volatile boolean stopped;
+    /// Empty until there is one.
+    private volatile String stopSignal = "";
 
     /// @param opener is called on the watch's thread once Consul runs, since it may wait for the metadata service
     /// @param stopTimeout after which the supervisor kills an agent that was told to leave
@@ -95,7 +97,8 @@ public final class AgentWatch implements SupervisorListener {
     }
 
     @Override
-    public void stopRequested() {
+    public void stopRequested(String signal) {
+        stopSignal = signal;
         leave.stopRequested();
     }
 
@@ -109,11 +112,17 @@ public final class AgentWatch implements SupervisorListener {
                 && current.isTerminating()
                 && leave.appliesTo(current.agent().profile())) {
             decideOnThread(() -> leave.run(current.agent().client(), () -> stopped, decided), decided);
+        } else if (current != null && isServerThatLeavesOnSignal(current.agent())) {
+            decideOnThread(() -> leave.runInsteadOfSignal(current.agent().client(), () -> stopped, decided), decided);
         } else {
             // Consul was started with the leave settings that match CONSUL_LEAVE, and follows them when it gets the
             // signal.
             decided.accept(Way.SIGNAL);
         }
+    }
+
+    private boolean isServerThatLeavesOnSignal(WatchedAgent agent) {
+        return agent.profile().isServer() && agent.leaveSignals().contains(stopSignal);
     }
 
     private boolean isDrained(AgentProfile agent) {
@@ -179,7 +188,7 @@ public final class AgentWatch implements SupervisorListener {
         }
         current.stop();
         WatchedAgent agent = current.agent();
-        if (leave.isLeaving() && agent.profile().has(Duty.TERMINATION_HOOK)) {
+        if (leave.isLeaving() && current.isTerminating() && agent.profile().has(Duty.TERMINATION_HOOK)) {
             new TerminationHookWait(agent, current.instance(), leave::hasLeft, sleeper, log)
                     .run(threads, LONGEST_HOOK_WAIT);
         } else {

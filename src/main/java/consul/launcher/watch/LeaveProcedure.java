@@ -13,14 +13,15 @@ import consul.launcher.watch.LeavePolicy.Verdict;
 import consul.launcher.watch.health.AgentProfile;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a server whose instance is being terminated leave the cluster, if [LeavePolicy] allows it. The server
-/// transfers its leadership, is removed from the raft configuration, and only then leaves the gossip pool and exits.
+/// Makes a server leave the cluster. The server transfers its leadership, is removed from the raft configuration, and
+/// only then leaves the gossip pool and exits.
 final class LeaveProcedure {
 
     /// Timeout of the request to leave. Usually the stop timeout ends the wait first.
@@ -71,15 +72,31 @@ final class LeaveProcedure {
         stopRequested = true;
     }
 
-    /// Blocks until the agent has left, or it is clear that it won't leave.
+    /// The leave of a server whose instance is being terminated, if [LeavePolicy] allows it. Blocks until the agent has
+    /// left, or it is clear that it won't leave.
     ///
     /// @param ended whether the agent's process has ended
     /// @param decided as in [consul.launcher.host.process.SupervisorListener#decide]
     void run(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided) throws InterruptedException {
         if (!leave(agent, ended, decided)) {
-            leaving = false;
-            decided.accept(Way.SIGNAL);
+            giveUp(decided);
         }
+    }
+
+    /// Like [#run], for a server whose Consul would leave on its stop signal, by gossip alone. Servers that do so
+    /// together can pass the leadership among themselves, and all stay voters. A server that can't be removed gets
+    /// the signal after all.
+    void runInsteadOfSignal(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided)
+            throws InterruptedException {
+        Optional<RaftRemoval> removal = awaitRemoval(agent);
+        if (removal.isEmpty() || !leaveGossip(agent, removal.get(), ended, decided)) {
+            giveUp(decided);
+        }
+    }
+
+    private void giveUp(Consumer<Way> decided) {
+        leaving = false;
+        decided.accept(Way.SIGNAL);
     }
 
     /// Whether the server is out of the raft configuration, after its Consul has exited. If not, logs what to do.
@@ -108,17 +125,49 @@ final class LeaveProcedure {
             return false;
         }
         decisions.info("leaving the cluster: " + verdict.reason());
-        new LeadershipTransfer(agent, log).run(threads, stopTimeout.dividedBy(5));
-
         RaftRemoval removal = new RaftRemoval(agent, self, removals);
-        lastRemoval = removal;
-        removal.removeIfListed();
+        transferAndRemove(agent, removal);
         boolean canWait = mode != LeaveMode.ALWAYS && !stopRequested;
         if (canWait && removal.isWorthRepeating()) {
             // The cluster may still need this server's vote. The next poll decides again.
             return false;
         }
+        return leaveGossip(agent, removal, ended, decided);
+    }
 
+    /// Empty if the server is still in the raft configuration. Each try includes the transfer, since another stopping
+    /// server may have made this one the leader.
+    private Optional<RaftRemoval> awaitRemoval(ConsulClient agent) throws InterruptedException {
+        long end = System.nanoTime() + stepLimit().toNanos();
+        ApiAnswer<AgentSelf> answer = agent.self();
+        if (!(answer instanceof ApiAnswer.Ok(AgentSelf self))) {
+            log.info("this server leaves by gossip alone: " + answer.describe());
+            return Optional.empty();
+        }
+        RaftRemoval removal = new RaftRemoval(agent, self, removals);
+        transferAndRemove(agent, removal);
+        while (removal.isWorthRepeating() && !removal.isOnlyVoter() && System.nanoTime() - end < 0) {
+            sleeper.sleep(REMOVAL_INTERVAL);
+            transferAndRemove(agent, removal);
+        }
+        return Optional.of(removal).filter(RaftRemoval::isRemoved);
+    }
+
+    private void transferAndRemove(ConsulClient agent, RaftRemoval removal) throws InterruptedException {
+        new LeadershipTransfer(agent, log).run(threads, stepLimit());
+        lastRemoval = removal;
+        removal.removeIfListed();
+    }
+
+    /// The time for a step before the leave. Consul needs most of the stop timeout for the leave itself.
+    private Duration stepLimit() {
+        return stopTimeout.dividedBy(5);
+    }
+
+    /// Uses the API, never a signal. A removal breaks raft's connections, and a Consul that leaves on a signal
+    /// takes the SIGPIPE for a second signal, and exits at once.
+    private boolean leaveGossip(ConsulClient agent, RaftRemoval removal, BooleanSupplier ended, Consumer<Way> decided)
+            throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
         threads.start("removal", () -> keepRemoved(removal, answered));
         try {

@@ -71,6 +71,10 @@ final class RaftRemoval {
         }
     }
 
+    boolean isRemoved() {
+        return removed;
+    }
+
     /// Whether the removal failed for a reason that may be temporary, such as a change of the leader.
     boolean isWorthRepeating() {
         return !removed && !denied;
@@ -113,7 +117,7 @@ final class RaftRemoval {
     }
 
     /// The last voter can't be removed, and no other server depends on it.
-    private boolean isOnlyVoter() {
+    boolean isOnlyVoter() {
         return self.otherVoters().isEmpty() || peers.equals(List.of(address));
     }
 }

@@ -1,6 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.host.metadata.TerminationNotices;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
 /// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
 public record WatchedAgent(
         AgentProfile profile,
+        LeaveSignals leaveSignals,
         Set<ApiFeature> features,
         Consumer<Observation> observations,
         ConsulClient client,

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +24,46 @@ final class AgentWatchTest extends WithWatch {
         watch(role).decide(ways::add);
 
         assertWays(Way.SIGNAL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SERVER, server=true, TERM, SIGNAL",
+        "SERVER, leave_on_terminate=false, TERM, SIGNAL",
+        "SERVER, leave_on_terminate=true, TERM, LEAVE",
+        "SERVER, leave_on_terminate=true, INT, SIGNAL",
+        "SERVER, skip_leave_on_interrupt=false, TERM, SIGNAL",
+        "SERVER, skip_leave_on_interrupt=false, INT, LEAVE",
+        "CLIENT, leave_on_terminate=true, TERM, SIGNAL"
+    })
+    void makesAServerLeaveOnlyInsteadOfASignalOnWhichConsulWouldLeave(
+            AgentRole role, String setting, String signal, Way way) {
+        stop(role, setting, signal);
+
+        assertWays(way);
+    }
+
+    @Test
+    void waitsForNoTerminationHookAfterALeaveOnAnInstanceThatStays() {
+        duties.add(Duty.TERMINATION_HOOK);
+        AgentWatch watch = stop(AgentRole.SERVER, "leave_on_terminate=true", "TERM");
+        assertWays(Way.LEAVE);
+
+        watch.stopped();
+
+        assertTrue(operators.closed);
+    }
+
+    private AgentWatch stop(AgentRole role, String setting, String signal) {
+        arguments = List.of("-hcl=" + setting);
+        agent.configuration = List.of(agent.asVoter(), new RaftServer("id-2", "127.0.0.1:8302", true));
+        agent.keys.put(PEER, "");
+        AgentWatch watch = watch(role);
+        awaitPolls(1);
+        watch.stopRequested(signal);
+        watch.decide(ways::add);
+        Eventually.until("the decision", () -> !ways.isEmpty());
+        return watch;
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The leave of a server among three voters. The one fake agent answers for the other two as well.
 final class LeaveProcedureTest {
@@ -151,6 +152,57 @@ final class LeaveProcedureTest {
         leave(LeaveMode.AUTO);
 
         assertEquals(List.of("DELETE " + REMOVE, "PUT " + LEAVE, "DELETE " + REMOVE), changes());
+    }
+
+    @Test
+    void passesOnALeadershipThatItGotFromAnotherStoppingServer() throws InterruptedException {
+        agent.next.put(REMOVE, reply(500, "leadership transfer in progress"));
+        agent.onAsked = question -> {
+            act(question);
+            if (question.endsWith(REMOVE)) {
+                agent.state = "Leader";
+            }
+        };
+
+        procedure(LeaveMode.ALWAYS).runInsteadOfSignal(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of("DELETE " + REMOVE, "POST " + TRANSFER, "DELETE " + REMOVE, "PUT " + LEAVE), changes());
+        assertEquals(List.of(Way.LEAVE), ways);
+    }
+
+    @Test
+    void getsItsSignalWhereNoLeaderRemovesItInTime() throws InterruptedException {
+        agent.onAsked = _ -> agent.next.put(REMOVE, reply(500, "No cluster leader"));
+        var procedure = new LeaveProcedure(LeaveMode.ALWAYS, Duration.ofSeconds(1), _ -> {}, Threads.DAEMON, log.log());
+
+        procedure.runInsteadOfSignal(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of(Way.SIGNAL), ways);
+        log.assertHas("the leader hasn't removed this server");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/agent/self", REMOVE, LEAVE})
+    void getsItsSignalWhereTheTokenLacksARight(String request) throws InterruptedException {
+        agent.next.put(request, reply(403, "Permission denied"));
+
+        procedure(LeaveMode.ALWAYS).runInsteadOfSignal(agent.open(), () -> false, ways::add);
+
+        assertEquals(Way.SIGNAL, ways.getLast());
+        log.assertHas("permission denied");
+    }
+
+    @Test
+    void getsItsSignalAtOnceAsTheOnlyVoter() throws InterruptedException {
+        agent.configuration = List.of(agent.asVoter());
+        List<Duration> pauses = new ArrayList<>();
+        var procedure =
+                new LeaveProcedure(LeaveMode.ALWAYS, Duration.ofMinutes(1), pauses::add, Threads.DAEMON, log.log());
+
+        procedure.runInsteadOfSignal(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of(Way.SIGNAL), ways);
+        assertEquals(List.of(), pauses);
     }
 
     @Test

@@ -6,6 +6,8 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
@@ -66,6 +68,7 @@ abstract class WithWatch {
     final Set<Duty> duties = EnumSet.noneOf(Duty.class);
     final RecordedOperators operators = new RecordedOperators();
     Set<ApiFeature> features = Set.of();
+    List<String> arguments = List.of();
 
     boolean awaitsRestore;
     volatile Instant now = Instant.parse("2026-12-17T12:00:00Z");
@@ -147,6 +150,7 @@ abstract class WithWatch {
         LauncherFiles files = new LauncherFiles(directory);
         return new WatchedAgent(
                 new AgentProfile(role, duties, 3, agent.name, 0),
+                LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                 features,
                 _ -> {},
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),

@@ -203,7 +203,7 @@ public final class Supervisor implements AgentControl {
         switch (phase) {
             case RUNNING, DECIDING, LEAVING -> {
                 events.startTimer(options.stopTimeout(), this::onStopTimeout);
-                listener.stopRequested();
+                listener.stopRequested(signal);
                 askHowToEnd();
             }
             case PAUSED -> end(0);

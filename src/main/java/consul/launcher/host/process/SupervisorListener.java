@@ -22,8 +22,8 @@ public interface SupervisorListener {
     ///     times
     default void started(Runnable whenInstanceEnds, AgentControl control) {}
 
-    /// The launcher got a stop signal, so the child ends whatever is decided.
-    default void stopRequested() {}
+    /// The launcher got this stop signal, so the child ends whatever is decided.
+    default void stopRequested(String signal) {}
 
     /// The child must stop, or its instance is going away. Decides how the child ends, and tells the child to leave if
     /// that is the decision.

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.log.Log;
@@ -89,6 +90,7 @@ final class AgentWatchFactory {
         return new WatchedAgent(
                 AgentProfile.of(
                         role, settings, plan.discovery(), identity.instanceId().orElse("")),
+                LeaveSignals.of(ExplicitSettings.of(plan.agentArguments()), role == AgentRole.SERVER),
                 ApiFeature.of(role, settings),
                 observations,
                 client,

@@ -2,10 +2,9 @@ package consul.launcher.start.launch;
 
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.text.Booleans;
 import consul.launcher.start.plan.LaunchPlan;
-import java.util.Optional;
 
 /// Logs that exit code 1 is normal when Consul stops without leaving its cluster.
 record StopNote(LaunchPlan plan, Log log) {
@@ -30,14 +29,7 @@ record StopNote(LaunchPlan plan, Log log) {
     /// 1 only if the leave has failed.
     private boolean staysOn(String signal) {
         boolean isServer = plan.role().orElseThrow() == AgentRole.SERVER;
-        if (signal.equals("INT")) {
-            return option("skip_leave_on_interrupt").orElse(isServer);
-        }
-        boolean leaves = option("leave_on_terminate").orElse(!isServer);
-        return !leaves;
-    }
-
-    private Optional<Boolean> option(String key) {
-        return ExplicitSettings.of(plan.agentArguments()).value(key).flatMap(Booleans::ofGo);
+        ExplicitSettings settings = ExplicitSettings.of(plan.agentArguments());
+        return !LeaveSignals.of(settings, isServer).contains(signal);
     }
 }

@@ -1,6 +1,7 @@
 package consul.launcher.watch.protection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -29,6 +30,9 @@ final class FargateConsulIT {
             old.forEach(task -> task.process().signal("TERM"));
             old.forEach(task -> task.process().await());
 
+            // A leave by gossip alone loses the quorum only in some runs. One removal is enough to keep it.
+            String removed = "this server is out of the raft configuration now";
+            assertTrue(old.stream().anyMatch(task -> task.log().contains(removed)), old.getFirst()::log);
             LocalAgent task = fresh.getFirst();
             List<String> voters = List.of(NETWORK + "4:8300", NETWORK + "5:8300", NETWORK + "6:8300");
             LocalCluster.until(task::log, () -> task.voters().equals(voters) && task.put("/v1/kv/new", "") == 200);

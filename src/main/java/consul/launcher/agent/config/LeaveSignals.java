@@ -1,0 +1,21 @@
+package consul.launcher.agent.config;
+
+import consul.launcher.common.text.Booleans;
+
+/// The stop signals on which Consul, by its own settings, leaves its cluster.
+public record LeaveSignals(boolean onTerminate, boolean onInterrupt) {
+
+    /// By default a client leaves on both, and a server on neither.
+    public static LeaveSignals of(ExplicitSettings settings, boolean isServer) {
+        boolean onTerminate =
+                settings.value("leave_on_terminate").flatMap(Booleans::ofGo).orElse(!isServer);
+        boolean skipsOnInterrupt = settings.value("skip_leave_on_interrupt")
+                .flatMap(Booleans::ofGo)
+                .orElse(isServer);
+        return new LeaveSignals(onTerminate, !skipsOnInterrupt);
+    }
+
+    public boolean contains(String signal) {
+        return (onTerminate && signal.equals("TERM")) || (onInterrupt && signal.equals("INT"));
+    }
+}
