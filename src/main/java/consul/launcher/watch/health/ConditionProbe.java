@@ -17,9 +17,13 @@ import java.util.function.Supplier;
 ///     Called only for a server that hasn't passed the health check yet, and reaches too few voters
 public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<String>> runningHosts) {
 
-    /// Even a busy agent answers within this time. Consul retries a request that no server answers for 7 s, plus one
-    /// last pause between two attempts.
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    /// Even a busy agent answers within this time.
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(15);
+
+    /// Longer than Consul takes to give up on an RPC, because one missed refusal makes the health check pass again.
+    /// Consul retries for 7 s (`rpc_hold_timeout`) with pauses that double, and the last pause can be 28 s
+    /// (`getWaitTime` in `agent/consul/rpc.go`).
+    private static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
 
     /// For a caller that knows nothing of the servers' instances.
     public ConditionProbe(AgentRole role, ConsulClient agent) {
@@ -34,7 +38,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
         if (Readiness.isReady(seen)) {
             return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();
         }
-        return switch (agent.liveness(PATIENCE)) {
+        return switch (agent.liveness(LIVENESS_TIMEOUT)) {
             case CLOSED -> AgentCondition.API_CLOSED;
             case SILENT -> AgentCondition.HUNG;
             case ALIVE -> role == AgentRole.SERVER ? ofUnreadyServer(admitted) : ofUnreadyClient(admitted);
@@ -70,7 +74,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
         }
         // Read only once the health check has passed. Before that the result would change nothing, and Consul logs a
         // failed read as an error.
-        boolean isCutOff = admitted && agent.readFromLeader(PATIENCE).isRefusedWith(500);
+        boolean isCutOff = admitted && agent.readFromLeader(RPC_TIMEOUT).isRefusedWith(500);
         return isCutOff ? AgentCondition.LOCKED_OUT : AgentCondition.WAITING;
     }
 
@@ -87,7 +91,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
         long failed = servers.stream()
                 .filter(server -> server.status() == Member.Status.FAILED)
                 .count();
-        if (!areAllServers(alive, failed) || !agent.leaderOrRefusal(PATIENCE).isRefusedWith(500)) {
+        if (!areAllServers(alive, failed) || !agent.leaderOrRefusal(RPC_TIMEOUT).isRefusedWith(500)) {
             return AgentCondition.WAITING;
         }
         // A cluster makes its failed servers leave once they are replaced. The servers of a lost cluster stay failed.

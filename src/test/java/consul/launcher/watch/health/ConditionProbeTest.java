@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,19 @@ final class ConditionProbeTest {
         agent.next.put(LEADER, MockServers.reply(status, "\"\""));
 
         assertEquals(expected, new ConditionProbe(AgentRole.CLIENT, agent.open()).find(AgentObservation.NONE, true));
+    }
+
+    /// With its growing pauses between attempts, Consul sometimes takes longer than a hung agent is waited for.
+    @ParameterizedTest
+    @CsvSource({"CLIENT, " + LEADER, "SERVER, " + LEADER_READ})
+    void waitsForARefusalThatComesAfterConsulsLastRetry(AgentRole role, String request) {
+        agent.leader = "10.0.0.2:8300";
+        agent.members = List.of(new Member("s", "10.0.0.2", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
+        var refusal = MockServers.reply(500, "rpc error making call: EOF").newBuilder();
+        agent.next.put(request, refusal.headersDelay(16, TimeUnit.SECONDS).build());
+
+        assertEquals(
+                AgentCondition.LOCKED_OUT, new ConditionProbe(role, agent.open()).find(AgentObservation.NONE, true));
     }
 
     @Test
