@@ -32,6 +32,9 @@ final class SurvivorConsulIT extends WithTaggedServers {
         List<LocalAgent> servers = form(2);
         LocalAgent survivor = servers.getFirst();
         write(survivor, "old");
+        LocalCluster.until(
+                "the client to join",
+                () -> survivor.get("/v1/agent/members").orElse("").contains(instance(4)));
 
         launch(5, "others");
         String warning = "runs no agent of this cluster, and would block a quorum recovery: " + instance(5);
