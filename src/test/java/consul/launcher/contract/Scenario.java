@@ -261,7 +261,8 @@ final class Scenario implements AutoCloseable {
         Path launcher = launcher();
         Path reachable = home.resolve("launcher");
         // A clone in a private directory can't be reached by another user where it is.
-        preparations.add("if ! setpriv --reuid=" + uid + " --regid=" + gid + " --clear-groups test -r "
+        // This mount comes first, since inOwnRoot copies only the mounts that exist by then.
+        preparations.addFirst("if ! setpriv --reuid=" + uid + " --regid=" + gid + " --clear-groups test -r "
                 + quoted(launcher)
                 + "; then mkdir -p " + reachable + " && mount --bind " + quoted(launcher.resolveSibling(".")) + " "
                 + reachable
