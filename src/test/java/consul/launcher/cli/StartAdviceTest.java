@@ -46,6 +46,15 @@ final class StartAdviceTest {
         network(NetworkMode.HOST);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false, true", "true, true, false", "false, false, false"})
+    void warnsOfTheUsersOwnDnsCacheWithoutStreaming(boolean cache, boolean streaming, boolean warns) {
+        String said =
+                plan("agent", "-hcl=dns_config{use_cache=" + cache + "}", "-hcl=use_streaming_backend=" + streaming);
+
+        assertEquals(warns, said.contains("DNS cache loses healthy instances"), said);
+    }
+
     @Test
     void saysThatAServerOnTheHostsNetworkListensOnTheInstance() {
         assertHas(plan("agent", "-server"), "default: every interface of the instance");

@@ -20,7 +20,6 @@ import static consul.launcher.agent.config.ConsulOption.RETRY_JOIN;
 import static consul.launcher.agent.config.ConsulOption.RETRY_MAX;
 import static consul.launcher.agent.config.ConsulOption.RPC_HANDSHAKE_TIMEOUT;
 import static consul.launcher.agent.config.ConsulOption.SERVER;
-import static consul.launcher.agent.config.ConsulOption.STREAMING;
 import static consul.launcher.agent.config.ConsulOption.UI;
 
 import consul.launcher.agent.config.ExplicitSettings;
@@ -80,7 +79,6 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 automatic(meta::all),
                 requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
                 requested(lookups::dnsCache).unless(DNS_CACHE),
-                requested(lookups::blockingQueries).unless(STREAMING),
                 requested(lookups::staleReads).unless(DISCOVERY_MAX_STALE),
                 requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT),
                 requested(lookups::maxConnections).unless(MAX_CONNECTIONS),

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -143,5 +144,15 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
             return Optional.empty();
         }
         return ServerMetadata.refusal(data, explicit.value("server_rejoin_age_max"), now);
+    }
+
+    /// Why Consul's DNS cache would give wrong answers at this agent. Since 1.19 (hashicorp/consul#21098) lookups that
+    /// come at the same time shuffle one cached list, and overwrite its entries. With streaming each gets its own
+    /// list.
+    public Optional<String> faultOfDnsCache(Supplier<ConsulVersion> version) {
+        return explicit.find(ConsulOption.STREAMING)
+                .filter(streaming -> !streaming.isTrue() && !version.get().isBefore(1, 19))
+                .map(streaming -> "without streaming, Consul's DNS cache loses healthy instances of a service: remove "
+                        + streaming.by());
     }
 }

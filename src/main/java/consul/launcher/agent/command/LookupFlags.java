@@ -14,27 +14,26 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
     /// Consul's own limit for answers by DNS: ten years.
     private static final String ANY_AGE = "87600h";
 
+    private static final String NOT_FOR_DNS = AgentSettings.STALE_LOOKUPS + " not used for DNS: ";
+
     /// The agent watches each name that was looked up, and keeps the last answer while no server gives a new one.
-    /// Consul's cache reads from any server, whatever `allow_stale` says.
     List<Flag> dnsCache() {
-        Optional<Setting> allowStale = agent.explicit().find("dns_config.allow_stale");
-        if (agent.variables().staleLookups()
-                && allowStale.isPresent()
-                && !allowStale.get().isTrue()) {
-            diagnostics.note(AgentSettings.STALE_LOOKUPS + " not used for DNS: "
-                    + allowStale.get().by() + " is false");
+        if (!agent.variables().staleLookups()) {
+            return List.of();
+        }
+        // Consul's cache reads from any server, whatever `allow_stale` says.
+        Optional<Setting> noStaleReads =
+                agent.explicit().find("dns_config.allow_stale").filter(setting -> !setting.isTrue());
+        if (noStaleReads.isPresent()) {
+            diagnostics.note(NOT_FOR_DNS + noStaleReads.get().by() + " is false");
+            return List.of();
+        }
+        Optional<String> fault = agent.faultOfDnsCache(host.version());
+        if (fault.isPresent()) {
+            diagnostics.warn(NOT_FOR_DNS + fault.get());
             return List.of();
         }
         return ifStale("dns_config{use_cache=true}");
-    }
-
-    /// Turns streaming off. A stream stays with one server for minutes, even with a new server that has no raft data
-    /// and can't answer. Blocking queries move on to the next server. Consul before 1.9 has neither streaming nor
-    /// this key.
-    List<Flag> blockingQueries() {
-        boolean hasStreams =
-                agent.variables().staleLookups() && !host.version().get().isBefore(1, 9);
-        return hasStreams ? ifStale("use_streaming_backend=false") : List.of();
     }
 
     /// Lets any server answer catalog and health reads, as it does for DNS.

@@ -1,6 +1,7 @@
 package consul.launcher.agent.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.config.AgentArguments;
 import java.util.List;
@@ -9,7 +10,6 @@ import org.junit.jupiter.api.Test;
 final class LookupFlagsTest {
 
     private static final String CACHE = "-hcl=dns_config{use_cache=true}";
-    private static final String NO_STREAMS = "-hcl=use_streaming_backend=false";
     private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
     private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
     private static final String MULTIPLIER = "-hcl=performance{raft_multiplier=1}";
@@ -23,8 +23,19 @@ final class LookupFlagsTest {
 
     @Test
     void turnsTheDnsCacheAndStaleReadsOn() {
-        assertEquals(List.of(CACHE, NO_STREAMS, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
+        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
         assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true minor=8 agent"));
+    }
+
+    @Test
+    void leavesTheDnsCacheOffWhereItWouldLoseInstances() {
+        String own = "{\"use_streaming_backend\": false}";
+        Draft current = Draft.of("CONSUL_STALE_LOOKUPS=true minor=19 agent").set("CONSUL_LOCAL_CONFIG", own);
+        Draft older = Draft.of("CONSUL_STALE_LOOKUPS=true minor=18 agent").set("CONSUL_LOCAL_CONFIG", own);
+
+        assertEquals(List.of(STALE), settings(current));
+        assertTrue(current.warnings().toString().contains("loses healthy instances"), current.warnings()::toString);
+        assertEquals(List.of(CACHE, STALE), settings(older));
     }
 
     @Test
@@ -34,7 +45,7 @@ final class LookupFlagsTest {
                         "CONSUL_LOCAL_CONFIG",
                         "{\"discovery_max_stale\": \"5s\", \"advertise_reconnect_timeout\": \"1h\"}");
 
-        assertEquals(List.of(CACHE, NO_STREAMS), settings(draft));
+        assertEquals(List.of(CACHE), settings(draft));
     }
 
     @Test
@@ -76,15 +87,8 @@ final class LookupFlagsTest {
 
     @Test
     void showsThemUnmasked() {
-        List<String> flags = List.of(
-                CACHE,
-                NO_STREAMS,
-                STALE,
-                RECONNECT,
-                CONNECTIONS,
-                MULTIPLIER,
-                IDLE_STREAMS,
-                AgentArguments.NO_BOOTSTRAP);
+        List<String> flags =
+                List.of(CACHE, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, IDLE_STREAMS, AgentArguments.NO_BOOTSTRAP);
 
         assertEquals(flags, SecretMasker.words(flags));
     }
