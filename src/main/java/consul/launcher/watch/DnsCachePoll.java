@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 
-/// Restarts a client that caches DNS answers if all servers were replaced during an outage.
+/// Restarts a client that caches DNS answers without streaming, if all servers were replaced during an outage.
+/// Streaming is Consul's default since 1.10, and follows a new cluster by itself.
 ///
-/// Consul's cache doesn't adapt to a new cluster, and only a restart empties it. A name is never refreshed again after
-/// the answer `ACL not found`, which the new cluster gives until the token is created or restored (`preventRefresh` in
-/// `agent/cache/cache.go`). The other names are not refreshed for up to two minutes after the failed requests of the
-/// outage, and then their blocking queries wait for a raft index of the lost cluster.
+/// The cache's blocking queries don't, and only a restart empties the cache. They wait for a raft index of the lost
+/// cluster. And a name is never refreshed again after the answer `ACL not found`, which the new cluster gives until the
+/// token is created or restored (`preventRefresh` in `agent/cache/cache.go`).
 final class DnsCachePoll {
 
     /// One minute of polls. No deployment replaces all servers within that time.
@@ -52,7 +52,7 @@ final class DnsCachePoll {
             return;
         }
         boolean areAllNew = !servers.isEmpty() && Collections.disjoint(servers, current);
-        if (wasUnready && areAllNew && agent.cachesDns()) {
+        if (wasUnready && areAllNew && agent.cachesDnsWithoutStreaming()) {
             restart();
         }
         servers = current;

@@ -11,6 +11,7 @@ import consul.launcher.testkit.Dns;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.net.URI;
@@ -76,6 +77,26 @@ final class RestoredStateConsulIT extends WithSnapshots {
         register(client, "192.0.2.2");
 
         awaitAddress(client, "192.0.2.2");
+        assertEquals(!hasStreaming(), client.log().contains("restarting Consul"), client::log);
+    }
+
+    /// The cache's blocking query waits for an index that the new cluster doesn't reach.
+    @Test
+    void refreshesTheNamesThatAClientWithoutStreamingHadCachedWhenNothingIsRestored() {
+        String noStreaming = hasStreaming() ? "\"use_streaming_backend\": false, " : "";
+        prepare("127.0.189.", noStreaming + "\"dns_config\": {\"use_cache\": true}, ");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        LocalAgent lost = startServer(1);
+        LocalAgent client = startClient(3);
+        client.awaitLog("healthy: the agent works");
+        advanceIndex(lost);
+        register(client, "192.0.2.1");
+        awaitAddress(client, "192.0.2.1");
+
+        replace(lost, client);
+
+        register(client, "192.0.2.2");
+        awaitAddress(client, "192.0.2.2");
     }
 
     @Test
@@ -98,17 +119,28 @@ final class RestoredStateConsulIT extends WithSnapshots {
         assertFalse(lost.log().contains("the last snapshot isn't stored"), lost::log);
     }
 
-    /// Returns when the client has asked the new cluster for the name that it has cached.
-    private LocalAgent replaceAndAwaitRefusal(LocalAgent lost, LocalAgent client) {
+    private static boolean hasStreaming() {
+        return !RealConsul.find().version().matches("Consul v1[.][89][.].*");
+    }
+
+    private LocalAgent replace(LocalAgent lost, LocalAgent client) {
         lose(lost, "terminate");
         LocalCluster.until(client::logTail, () -> !client.isReady());
         LocalAgent server = startServer(2);
         String join = "/v1/agent/join/" + client.spec().address();
         LocalCluster.until(server::logTail, () -> server.put(join, "") == 200);
+        return server;
+    }
+
+    /// Returns when the client has asked the new cluster for the name that it has cached.
+    private LocalAgent replaceAndAwaitRefusal(LocalAgent lost, LocalAgent client) {
+        LocalAgent server = replace(lost, client);
         LocalCluster.until(client::logTail, () -> {
             // A restarted client has an empty cache, and asks only at a lookup.
             var _ = resolve(client);
-            return client.log().lines().anyMatch(line -> line.matches(".*Health.ServiceNodes.*ACL not found.*"));
+            return client.log()
+                    .lines()
+                    .anyMatch(line -> line.matches(".*(Health.ServiceNodes|subscribe call failed).*ACL not found.*"));
         });
         return server;
     }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DnsCachePollTest {
 
@@ -51,7 +53,7 @@ final class DnsCachePollTest {
                 agent.open(),
                 new ConsulPause(control, new LauncherFiles(directory), InstantSource.system(), log.log()),
                 log.log());
-        setCache(true);
+        setAgent(true, false);
         pollWithServers(1, 2, 3);
     }
 
@@ -84,17 +86,20 @@ final class DnsCachePollTest {
         assertEquals(List.of(), actions);
     }
 
-    @Test
-    void doesNotRestartAClientWithoutACache() {
-        setCache(false);
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, true"})
+    void doesNotRestartAClientWhoseDnsFollowsByItself(boolean cache, boolean streaming) {
+        setAgent(cache, streaming);
         poll.poll(false);
         pollWithServers(4, 5, 6);
 
         assertEquals(List.of(), actions);
     }
 
-    private void setCache(boolean isOn) {
-        agent.next.put("/v1/agent/self", reply(200, "{\"DebugConfig\": {\"DNSUseCache\": " + isOn + "}}"));
+    private void setAgent(boolean cache, boolean streaming) {
+        String self = """
+                {"DebugConfig": {"DNSUseCache": %s, "UseStreamingBackend": %s}}""".formatted(cache, streaming);
+        agent.next.put("/v1/agent/self", reply(200, self));
     }
 
     private void pollWithServers(int... numbers) {

@@ -46,6 +46,7 @@ public final class ConsulClient {
 
     private static final ApiRequest LEADER = get("/v1/status/leader");
     private static final ApiRequest SELF = get("/v1/agent/self").needing(AclRule.AGENT_READ);
+    private static final ApiRequest LOCAL_SNAPSHOT = forSnapshot(get("/v1/snapshot?stale"));
     private static final ApiRequest MEMBERS = get("/v1/agent/members").needing(AclRule.NODE_READ);
 
     private final AgentTransport transport;
@@ -187,10 +188,11 @@ public final class ConsulClient {
         return enabled instanceof Ok(JsonNode value) && value.isBoolean() && !value.booleanValue();
     }
 
-    /// Whether the agent reports that `dns_config.use_cache` is on.
-    public boolean cachesDns() {
-        ApiAnswer<JsonNode> enabled = transport.json(SELF, json -> json.at("/DebugConfig/DNSUseCache"));
-        return enabled instanceof Ok(JsonNode value) && value.booleanValue();
+    /// Whether the agent reports that `dns_config.use_cache` is on, and that streaming isn't.
+    public boolean cachesDnsWithoutStreaming() {
+        return transport.json(SELF, json -> json.path("DebugConfig")) instanceof Ok(JsonNode config)
+                && config.path("DNSUseCache").booleanValue()
+                && !config.path("UseStreamingBackend").booleanValue();
     }
 
     /// Whether the agent has a gossip key.
@@ -314,7 +316,12 @@ public final class ConsulClient {
 
     /// Makes this server take a raft snapshot of its own state, which needs no leader, and copies it into a file.
     public ApiAnswer<Path> takeLocalSnapshot(Path to) {
-        return transport.download(forSnapshot(get("/v1/snapshot?stale")), to, _ -> {});
+        return transport.download(LOCAL_SNAPSHOT, to, _ -> {});
+    }
+
+    /// As above, but only for the server's own raft directory: Consul answers when the snapshot is there.
+    public ApiAnswer<?> takeLocalSnapshot(Duration limit) {
+        return afterNodeCheck(() -> transport.headers(LOCAL_SNAPSHOT.within(limit)));
     }
 
     /// A snapshot holds all tokens, so it needs a management token.
