@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// be stopped.
 public final class AgentWatch implements SupervisorListener {
 
-    /// The longest time by which the leadership transfer delays a stop. A transfer takes about 0.1 s, but Consul may
-    /// wait 5 s for a successor if the other servers stop at the same moment.
-    private static final Duration LONGEST_TRANSFER = Duration.ofSeconds(2);
+    /// The longest time by which the leadership transfer delays a stop, and so does the raft snapshot. A transfer takes
+    /// about 0.1 s, but Consul may wait 5 s for a successor if the other servers stop at the same moment.
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(2);
 
     /// By default the container is killed 5 s after Consul's stop timeout.
     private static final Duration LONGEST_HOOK_WAIT = Duration.ofSeconds(4);
@@ -32,7 +32,7 @@ public final class AgentWatch implements SupervisorListener {
     private final Duration stopTimeout;
     private final LeaveProcedure leave;
     private final ReadyFile readyFile;
-    private final Duration transferLimit;
+    private final Duration stepLimit;
     private final Sleeper sleeper;
     private final Threads threads;
     private final Log log;
@@ -67,7 +67,7 @@ public final class AgentWatch implements SupervisorListener {
         this.stopTimeout = stopTimeout;
         this.leave = new LeaveProcedure(leaveMode, stopTimeout, sleeper, threads, log);
         this.readyFile = readyFile;
-        this.transferLimit = Collections.min(List.of(LONGEST_TRANSFER, stopTimeout.dividedBy(5)));
+        this.stepLimit = Collections.min(List.of(LONGEST_STEP, stopTimeout.dividedBy(5)));
         this.sleeper = sleeper;
         this.threads = threads;
         this.log = log;
@@ -165,11 +165,16 @@ public final class AgentWatch implements SupervisorListener {
         if (current == null || !current.agent().profile().isServer()) {
             return;
         }
+        // Asked first, since a poll during the transfer may find no leader.
+        boolean hasCurrentState = current.isReady();
         current.saveBeforeStop();
         try {
-            new LeadershipTransfer(current.agent().client(), log).run(threads, transferLimit);
+            new LeadershipTransfer(current.agent().client(), log).run(threads, stepLimit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+        if (hasCurrentState) {
+            new SnapshotBeforeStop(current.agent().client(), log).run(threads, stepLimit);
         }
     }
 

@@ -241,6 +241,10 @@ final class PollLoop {
         healthLoop.stop();
     }
 
+    boolean isReady() {
+        return readiness.isReady();
+    }
+
     WatchedAgent agent() {
         return agent;
     }
