@@ -16,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How the launcher's JVM starts: with an AOT cache, which is most of its speed and a danger if it belongs to another
 /// jar, and with the options of `jvm.options`, which every JVM from 25 on has to take.
@@ -52,19 +54,30 @@ final class JvmProcessIT {
         assertTrue(listed.stderr().contains("no credentials for the S3 API"), listed::stderr);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"operate", "status", "doctor", "snapshot", "recovery", "plan", "health", "ready", "wait"})
+    void makesACommandTheFirstToBeKilledForMemoryAndLeavesItsPipesAlone(String command) throws IOException {
+        assertEquals("1000\ninput\n", oomScoreAndInputOfJvm(command));
+    }
+
     @Test
-    void makesTheOperatorTheFirstToBeKilledForMemoryAndLeavesItsPipesAlone() throws IOException {
+    void leavesTheOomScoreThatConsulInheritsAlone() throws IOException {
+        String own = Files.readString(Path.of("/proc/self/oom_score_adj"));
+
+        assertEquals(own + "input\n", oomScoreAndInputOfJvm("run agent"));
+    }
+
+    private String oomScoreAndInputOfJvm(String command) throws IOException {
         Path java = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\ncat /proc/$$/oom_score_adj -\n");
         assertTrue(java.toFile().setExecutable(true));
         Files.createFile(home.resolve("consul-launcher.jar"));
 
-        Running.Finished operator = Command.of(
-                        "sh", "-c", "echo input | \"$0\" operate", Command.LAUNCHER.resolve("consul-launcher"))
+        return Command.of("sh", "-c", "echo input | \"$0\" " + command, Command.LAUNCHER.resolve("consul-launcher"))
                 .with("CONSUL_LAUNCHER_HOME", home)
-                .run();
-
-        assertEquals("1000\ninput\n", operator.exits(0).stdout());
+                .run()
+                .exits(0)
+                .stdout();
     }
 
     @Test
