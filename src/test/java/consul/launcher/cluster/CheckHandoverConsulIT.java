@@ -11,11 +11,11 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -52,11 +52,11 @@ final class CheckHandoverConsulIT extends WithSnapshots {
     @Test
     void aCheckThatWasHandedOverRunsAsRegisteredAndTurnsCritical() throws IOException {
         LocalAgent first = startCluster("127.0.86.12");
-        var accepted = new AtomicReference<>("POST [a, b] ${ping}");
+        var accepted = new AtomicReference<>("POST [a, ${b}]");
         HttpServer application = serve(first, accepted);
         try {
             register(first, "web", """
-                    "HTTP": "http://%s:%d/", "Method": "POST", "Header": {"X-Probe": ["a", "b"]}, "Body": "${ping}",
+                    "HTTP": "http://%s:%d/", "Method": "POST", "Header": {"Accept": ["a", "${b}"]},
                     "Interval": "1s", "Timeout": "20s", "FailuresBeforeCritical": 2, "TLSSkipVerify": true,
                     "DeregisterCriticalServiceAfter": "30m"
                     """.formatted(
@@ -95,6 +95,19 @@ final class CheckHandoverConsulIT extends WithSnapshots {
         assertEquals(Map.of("kept", "critical"), statuses(ready(startClient(CLIENT))), "no agent ran before this one");
     }
 
+    @Test
+    void aHandoverShowsNoSecretOfACheck() {
+        LocalAgent first = startCluster("127.0.86.14");
+        String http = "\"HTTP\": \"http://127.0.0.1:1/\", " + RARELY;
+        register(first, "header", http + ", \"Header\": {\"Authorization\": [\"Bearer sesame\"]}");
+        register(first, "body", http + ", \"Body\": \"password=sesame\"");
+
+        LocalAgent standby = takeOver(first);
+
+        assertFalse(standby.get("/v1/agent/self").orElseThrow().contains("sesame"));
+        assertEquals(Set.of("header", "body"), statuses(standby).keySet());
+    }
+
     /// Returns the client.
     private LocalAgent startCluster(String prefix) {
         prepare(prefix, "");
@@ -128,13 +141,12 @@ final class CheckHandoverConsulIT extends WithSnapshots {
         Eventually.until(client::logTail, () -> client.as("").put("/v1/agent/service/register", body) == 200);
     }
 
-    /// Answers 200 to the request with the accepted method, header and body, and 503 to any other.
+    /// Answers 200 to the request with the accepted method and header, and 503 to any other.
     private static HttpServer serve(LocalAgent client, AtomicReference<String> accepted) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(client.spec().address(), 0), 0);
         server.createContext("/", exchange -> {
-            List<String> header = exchange.getRequestHeaders().get("X-Probe");
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            String request = exchange.getRequestMethod() + " " + header + " " + body;
+            List<String> header = exchange.getRequestHeaders().get("Accept");
+            String request = exchange.getRequestMethod() + " " + header;
             exchange.sendResponseHeaders(request.equals(accepted.get()) ? 200 : 503, -1);
             exchange.close();
         });

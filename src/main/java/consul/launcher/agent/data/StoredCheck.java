@@ -3,6 +3,7 @@ package consul.launcher.agent.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.common.json.Json;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +20,6 @@ public record StoredCheck(String file, JsonNode stored) {
             Map.entry("HTTP", "http"),
             Map.entry("Header", "header"),
             Map.entry("Method", "method"),
-            Map.entry("Body", "body"),
             Map.entry("DisableRedirects", "disable_redirects"),
             Map.entry("TCP", "tcp"),
             Map.entry("TCPUseTLS", "tcp_use_tls"),
@@ -41,6 +41,9 @@ public record StoredCheck(String file, JsonNode stored) {
 
     /// The fields that say nothing about how the check runs.
     private static final Set<String> LABELS = Set.of("CheckID", "Name", "Status", "Notes");
+
+    /// The headers that are known to hold no secret.
+    private static final Set<String> PLAIN_HEADERS = Set.of("host", "accept", "content-type", "user-agent");
 
     public String id() {
         return stored.at("/Check/CheckID").asText();
@@ -67,8 +70,11 @@ public record StoredCheck(String file, JsonNode stored) {
     }
 
     /// The same check in Consul's configuration, beginning with this status. Empty if it sets a field that isn't known
-    /// here, so that no check ever runs differently from how it was registered.
+    /// here, so that no check ever runs differently from how it was registered. Also empty if it may hold a secret.
     public Optional<ObjectNode> definition(String status) {
+        if (maySendSecret()) {
+            return Optional.empty();
+        }
         ObjectNode definition = Json.newObject()
                 .put("id", id())
                 .put("name", stored.at("/Check/Name").asText())
@@ -91,6 +97,15 @@ public record StoredCheck(String file, JsonNode stored) {
             }
         }
         return Optional.of(definition).filter(check -> check.has("interval"));
+    }
+
+    /// `/v1/agent/self` shows the headers and the body of a configured check, and no endpoint those of a stored one.
+    /// The URL is in each check's output anyway.
+    private boolean maySendSecret() {
+        boolean hasOtherHeader = stored.at("/ChkType/Header")
+                .propertyStream()
+                .anyMatch(header -> !PLAIN_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT)));
+        return hasOtherHeader || !stored.at("/ChkType/Body").asText().isEmpty();
     }
 
     /// Go writes every field, and gives an unset one its type's zero value.
