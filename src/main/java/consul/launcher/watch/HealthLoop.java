@@ -94,7 +94,7 @@ final class HealthLoop {
         try {
             agent.pause().stop();
             agent.pause().startAsBefore();
-            health = health.after(AgentCondition.API_CLOSED, now);
+            health = health.after(AgentCondition.CLIENT_CLOSED, now);
         } catch (IOException e) {
             failures.warn("can't restart Consul: " + e.getMessage());
         }

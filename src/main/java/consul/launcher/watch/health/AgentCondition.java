@@ -37,6 +37,8 @@ public enum AgentCondition {
     /// This is normal while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API accepts no connections"),
 
+    /// A client has no data to load. With TLS it opens its API when a server has signed its certificate.
+    CLIENT_CLOSED("the agent's API accepts no connections"),
     HUNG("the agent doesn't answer");
 
     private final String text;

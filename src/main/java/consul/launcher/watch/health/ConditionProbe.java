@@ -39,7 +39,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
             return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();
         }
         return switch (agent.liveness(LIVENESS_TIMEOUT)) {
-            case CLOSED -> AgentCondition.API_CLOSED;
+            case CLOSED -> role == AgentRole.CLIENT ? AgentCondition.CLIENT_CLOSED : AgentCondition.API_CLOSED;
             case SILENT -> AgentCondition.HUNG;
             case ALIVE -> role == AgentRole.SERVER ? ofUnreadyServer(admitted) : ofUnreadyClient(admitted);
         };

@@ -33,7 +33,7 @@ public record HealthCheck(boolean admitted, Timed<AgentCondition> condition) {
             case WORKING -> true;
             case VOTE_UNKNOWN, SURVIVING -> condition.hasLasted(CONFIRMATION, now);
             case LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
-            case CUT_OFF, SERVERS_REPLACED -> false;
+            case CUT_OFF, SERVERS_REPLACED, CLIENT_CLOSED -> false;
         };
     }
 
@@ -48,7 +48,7 @@ public record HealthCheck(boolean admitted, Timed<AgentCondition> condition) {
 
     private boolean needsRestart(Instant now) {
         return switch (condition.state()) {
-            case LOCKED_OUT, SERVERS_REPLACED, HUNG -> condition.hasLasted(CONFIRMATION, now);
+            case LOCKED_OUT, SERVERS_REPLACED, CLIENT_CLOSED, HUNG -> condition.hasLasted(CONFIRMATION, now);
             case API_CLOSED -> condition.hasLasted(LONGEST_RESTART, now);
             case WORKING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
             case CUT_OFF -> false;

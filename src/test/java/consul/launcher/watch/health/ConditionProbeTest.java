@@ -1,6 +1,8 @@
 package consul.launcher.watch.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
@@ -11,6 +13,7 @@ import consul.launcher.testkit.MockServers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,6 +180,17 @@ final class ConditionProbeTest {
         var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"));
 
         assertEquals(AgentCondition.API_CLOSED, probe.find(AgentObservation.NONE, true));
+    }
+
+    @Test
+    void failsAClientThatStaysClosedAsEarlyAsOneThatIsLockedOut() {
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"));
+        HealthCheck working = HealthCheck.starting(Instant.EPOCH).after(AgentCondition.WORKING, Instant.EPOCH);
+
+        HealthCheck closed = working.after(probe.find(AgentObservation.NONE, true), Instant.EPOCH);
+
+        assertTrue(closed.passes(Instant.EPOCH));
+        assertFalse(closed.passes(Instant.EPOCH.plus(HealthCheck.CONFIRMATION)));
     }
 
     private ConditionProbe server() {
