@@ -103,7 +103,7 @@ final class DoctorCommand {
         List<String> command = new ArrayList<>(arguments);
         command.addFirst("agent");
         IdentityLookup known = (_, _) -> new IdentityLookup.Found(identity);
-        return new LaunchPlanner(context, known, List.of()).plan(command);
+        return new LaunchPlanner(context, known, Optional.empty()).plan(command);
     }
 
     private void checkData(LaunchPlanResult planned, Identity identity, List<List<String>> running) {
@@ -115,7 +115,9 @@ final class DoctorCommand {
     }
 
     private void checkConsulSearch(Settings settings, Identity identity) {
-        Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner()).obstacle();
+        Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner())
+                .obstacle()
+                .map(CloudAutoJoin.Obstacle::text);
         if (obstacle.isPresent()) {
             report.warning("join", obstacle.get() + ", so the agent depends on the launcher's own search");
         }

@@ -6,11 +6,11 @@ import consul.launcher.common.log.Log;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
 /// The raft snapshot that a server takes of its own state before it stops.
 ///
 /// A restarted server answers stale reads from its last raft snapshot until the leader replicates to it again, which
 /// can take ten seconds. Consul takes a snapshot only every 16,384 writes, so that one may lack most services.
-
 record SnapshotBeforeStop(ConsulClient agent, Log log) {
 
     /// Blocks until Consul has the snapshot, has refused it, or the limit is reached. The requests run on their own

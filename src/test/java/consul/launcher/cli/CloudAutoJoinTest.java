@@ -29,6 +29,7 @@ final class CloudAutoJoinTest {
                 _ -> new CommandRunner.Result(0, "Consul v" + version + "\n"),
                 _ -> reachable);
 
-        assertEquals(obstacle, search.obstacle().orElse(""));
+        assertEquals(
+                obstacle, search.obstacle().map(CloudAutoJoin.Obstacle::text).orElse(""));
     }
 }

@@ -13,7 +13,6 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.net.Socket;
@@ -118,18 +117,21 @@ final class ClientConsulIT extends WithSnapshots {
     }
 
     @Test
-    void isRestartedWhenItHangs() {
-        startPlainServer("127.0.86.4");
-        LocalAgent client = ready(startClient(CLIENT));
-        client.awaitLog("healthy: ");
-        register(client, "web");
-        ProcessHandle hung = client.processes("consul").getFirst();
+    void getsNoServersFromAStandbySoThatAWrongTagStopsItsDeployment() {
+        LocalAgent server = startSecureServer("127.0.86.4");
+        variables.put("CONSUL_LEAVE", "with-instance");
+        variables.put("CONSUL_STANDBY", "true");
+        LocalAgent standby = ready(startClient(CLIENT));
+        variables.remove("CONSUL_STANDBY");
+        variables.put("CONSUL_LOCAL_CONFIG", "{}");
+        variables.put("TAG_VALUE", "mistyped");
 
-        Running.send("STOP", Long.toString(hung.pid()));
+        LocalAgent client = startClient(CLIENT);
+        standby.process().await();
 
-        Eventually.until("the hung Consul to end", Duration.ofMinutes(3), () -> !hung.isAlive());
-        ready(client);
-        assertTrue(client.get("/v1/agent/services").orElseThrow().contains("web"));
+        client.awaitLog("discover-aws");
+        assertFalse(client.log().contains("-retry-join " + server.spec().address()), client::log);
+        cluster.ask(client, "health").exits(1);
     }
 
     @Test

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
-/// Whether lookups with `CONSUL_STALE_LOOKUPS` have all instances of a service.
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+/// Whether lookups with `CONSUL_STALE_LOOKUPS` have all instances of a service.
 @Execution(ExecutionMode.CONCURRENT)
 final class LookupsConsulIT extends WithTaggedServers {
 

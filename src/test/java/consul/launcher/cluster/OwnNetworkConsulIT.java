@@ -1,11 +1,13 @@
 package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Options;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +32,7 @@ final class OwnNetworkConsulIT {
     /// Consul asks this one since 1.22.
     private static final String DUAL_STACK = "ec2.eu-central-1.api.aws";
 
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0cc00000000000014", "127.0.0.14");
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin");
 
     /// Longer than the cluster itself waits, so that its story is told.
@@ -57,11 +61,7 @@ final class OwnNetworkConsulIT {
     /// Consul's own discovery, as the launcher sets it up, against the EC2 API's real name.
     @Test
     void findsTheServersByTheirTag() throws IOException {
-        Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + EC2 + " " + DUAL_STACK + "\n");
-        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2 + ",dns:" + DUAL_STACK);
-        keytool("-exportcert", "-rfc", "-file", directory.resolve("ec2.pem").toString());
-
-        List<String> lines = inOwnNetwork("mount --bind " + directory.resolve("hosts") + " /etc/hosts", "tag");
+        List<String> lines = inOwnNetwork(namesOfEc2("127.0.0.1"), "tag");
 
         assertEquals(
                 List.of(
@@ -71,6 +71,28 @@ final class OwnNetworkConsulIT {
                         "i-0cc00000000000014 127.0.0.14:8301 alive client"),
                 lines.subList(0, lines.size() - 1));
         assertNotEquals("asked 0", lines.getLast());
+    }
+
+    /// A client with TLS has no API until Consul's search has ended. Consul before 1.22 doesn't ask that endpoint.
+    @Test
+    void startsAndTakesOverAClientWithoutATimeoutWherePacketsToTheDualStackEndpointAreDropped() throws IOException {
+        String blackHole =
+                "nft 'table ip aws { chain in { type filter hook input priority 0; ip daddr 127.0.0.99 drop; }; }'";
+
+        inOwnNetwork(blackHole + " && " + namesOfEc2("127.0.0.99"), "standby");
+
+        String log = Files.readString(directory.resolve(CLIENT.id() + ".log"));
+        assertFalse(log.lines().anyMatch(line -> line.contains("discover-aws") && line.contains("timeout")), log);
+    }
+
+    /// Makes a certificate for EC2's names, and returns the command by which they are resolved.
+    private String namesOfEc2(String dualStackAddress) throws IOException {
+        Files.writeString(
+                directory.resolve("hosts"),
+                "127.0.0.1 localhost " + EC2 + "\n" + dualStackAddress + " " + DUAL_STACK + "\n");
+        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2 + ",dns:" + DUAL_STACK);
+        keytool("-exportcert", "-rfc", "-file", directory.resolve("ec2.pem").toString());
+        return "mount --bind " + directory.resolve("hosts") + " /etc/hosts";
     }
 
     private void keytool(String... arguments) {
@@ -99,10 +121,10 @@ final class OwnNetworkConsulIT {
 
     /// Forms a cluster, and prints its members and how often the EC2 API was asked.
     ///
-    /// @param args `interfaces` or `tag`, and a directory
+    /// @param args `interfaces`, `tag` or `standby`, and a directory
     public static void main(String[] args) {
         Path directory = Path.of(args[1]);
-        try (LocalCluster cluster = args[0].equals("tag") ? joinedByTag(directory) : boundToInterfaces(directory)) {
+        try (LocalCluster cluster = start(args[0], directory)) {
             cluster.awaitFormed();
             cluster.agents()
                     .getFirst()
@@ -111,6 +133,14 @@ final class OwnNetworkConsulIT {
                             System.out.println(String.join(" ", it.node(), it.address(), it.status(), it.type())));
             System.out.println("asked " + cluster.ec2().calls(Api.EC2));
         }
+    }
+
+    private static LocalCluster start(String cluster, Path directory) {
+        return switch (cluster) {
+            case "tag" -> joinedByTag(directory);
+            case "standby" -> takenOverByAStandby(directory);
+            default -> boundToInterfaces(directory);
+        };
     }
 
     private static LocalCluster boundToInterfaces(Path directory) {
@@ -144,17 +174,39 @@ final class OwnNetworkConsulIT {
             String address = "127.0.0.1" + i;
             cluster.start(
                     i < 4 ? LocalAgent.Spec.server(id, address) : LocalAgent.Spec.client(id, address),
-                    Map.of(
-                            "CONSUL_RETRY_JOIN", "",
-                            "TAG_KEY", "Role",
-                            "TAG_VALUE", "consul",
-                            // In this namespace the API's real names lead to the mock.
-                            "NO_PROXY", "*",
-                            // Consul's discovery takes credentials from the environment, and its certificate authority.
-                            "AWS_ACCESS_KEY_ID", "AKIAMOCKMOCKMOCKMOCK",
-                            "AWS_SECRET_ACCESS_KEY", "mock/secret/of/nobody",
-                            "SSL_CERT_FILE", directory.resolve("ec2.pem").toString()));
+                    byTag(directory));
         }
         return cluster;
+    }
+
+    private static LocalCluster takenOverByAStandby(Path directory) {
+        LocalCluster cluster = LocalCluster.ofBuiltLauncher(
+                directory, List.of("127.0.0.11"), Options.loopback().withHttps(directory.resolve("ec2.p12")));
+        Map<String, String> variables = new TreeMap<>(byTag(directory));
+        variables.putAll(ClusterSecrets.certificates(cluster));
+        variables.put("AWS_CA_BUNDLE", directory.resolve("ec2.pem").toString());
+        variables.put("CONSUL_LEAVE", "never");
+        cluster.start(LocalAgent.Spec.server("i-0cc00000000000011", "127.0.0.11"), variables);
+        cluster.awaitFormed();
+        variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        LocalAgent client = cluster.start(CLIENT, variables);
+        cluster.awaitFormed();
+        variables.put("CONSUL_STANDBY", "true");
+        cluster.start(CLIENT, variables).awaitLog("the servers for a takeover are");
+        client.stop();
+        return cluster;
+    }
+
+    private static Map<String, String> byTag(Path directory) {
+        return Map.of(
+                "CONSUL_RETRY_JOIN", "",
+                "TAG_KEY", "Role",
+                "TAG_VALUE", "consul",
+                // In this namespace the API's real names lead to the mock.
+                "NO_PROXY", "*",
+                // Consul's discovery takes credentials from the environment, and its certificate authority.
+                "AWS_ACCESS_KEY_ID", "AKIAMOCKMOCKMOCKMOCK",
+                "AWS_SECRET_ACCESS_KEY", "mock/secret/of/nobody",
+                "SSL_CERT_FILE", directory.resolve("ec2.pem").toString());
     }
 }

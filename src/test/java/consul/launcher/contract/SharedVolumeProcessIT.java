@@ -65,10 +65,8 @@ final class SharedVolumeProcessIT extends WithScenario {
     }
 
     @Test
-    void takesTheDirectoryBackFromAStandby() {
-        scenario.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "never");
-        // Its Consul only notes the signal, and so is killed.
-        scenario.with("CONSUL_STOP_TIMEOUT", "1s");
+    void takesTheDirectoryBackFromAStandbyWhoseConsulIgnoresItsStopSignal() {
+        scenario.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "never").with("CONSUL_STOP_TIMEOUT", "10m");
         try (SignalledAgent _ = oldTask()) {
             next.start("agent").await().exits(0);
 
@@ -115,6 +113,21 @@ final class SharedVolumeProcessIT extends WithScenario {
         next.with("CONSUL_STANDBY", "true");
 
         next.refuses(78, "agent").assertOneError("set CONSUL_LEAVE to with-instance or never");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agent -hcl=leave_on_terminate=true, true",
+        "agent, false",
+        "consul agent, true",
+        "consul agent -hcl=leave_on_terminate=false, false"
+    })
+    void startsAStandbyWhoseOwnConfigurationLeavesAndNamesItAsNotWorking(String command, boolean leaves) {
+        next.with("CONSUL_STANDBY", "true").with("CONSUL_LEAVE", "with-instance");
+
+        String log = next.start(command.split(" ")).await().exits(0).stderr();
+
+        assertEquals(leaves, log.contains("standby not working"), log);
     }
 
     @Test

@@ -53,6 +53,11 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
         return flags;
     }
 
+    /// Only the flags for [Host#foundServers].
+    public static List<Flag> joinFlags(AgentDefinition agent, Identity identity, Sourced<List<String>> foundServers) {
+        return new JoinFlags(agent, identity, "", foundServers, new Diagnostics()).byFoundServers();
+    }
+
     /// The derived flags. No rule depends on another one; their order is only that of the command line.
     private List<FlagRule> rules() {
         var role = new RoleFlags(agent);

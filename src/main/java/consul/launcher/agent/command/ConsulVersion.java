@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// The version of the Consul binary.
 public record ConsulVersion(int major, int minor) {
 
+    private static final List<String> COMMAND = List.of("consul", "version");
     private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})");
 
     /// Runs `consul version`. Empty if that fails; the start reports a Consul that can't be run.
     public static Optional<ConsulVersion> ask(CommandRunner runner) {
         try {
-            Matcher version =
-                    OUTPUT.matcher(runner.run(List.of("consul", "version")).output());
+            Matcher version = OUTPUT.matcher(runner.run(COMMAND).output());
             if (!version.find()) {
                 return Optional.empty();
             }
@@ -36,10 +35,19 @@ public record ConsulVersion(int major, int minor) {
         return ask(runner).orElse(new ConsulVersion(2, 0));
     }
 
-    /// As [#askOrCurrent], but runs Consul only when the version is first needed, and only once.
-    public static Supplier<ConsulVersion> askOnce(CommandRunner runner) {
-        var answer = new AtomicReference<@Nullable ConsulVersion>();
-        return () -> Objects.requireNonNull(answer.updateAndGet(known -> known == null ? askOrCurrent(runner) : known));
+    /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its
+    /// start again while the instance has no agent.
+    public static CommandRunner askingOnce(CommandRunner runner) {
+        var answer = new AtomicReference<CommandRunner.@Nullable Result>();
+        return command -> {
+            if (!command.equals(COMMAND)) {
+                return runner.run(command);
+            }
+            if (answer.get() == null) {
+                answer.set(runner.run(command));
+            }
+            return Objects.requireNonNull(answer.get());
+        };
     }
 
     public boolean isBefore(int otherMajor, int otherMinor) {

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The members of a gossip pool, as serf records them in `serf/local.snapshot` (LAN) or `serf/remote.snapshot` (WAN).
 ///
@@ -80,6 +82,13 @@ final class SerfSnapshot {
 
     Set<String> names() {
         return alive.keySet();
+    }
+
+    /// The members' addresses, the one that was last seen alive first.
+    Stream<String> hosts() {
+        return alive.values().stream()
+                .sorted(Comparator.comparingInt(AliveEntry::position).reversed())
+                .map(AliveEntry::host);
     }
 
     /// The members that were last seen at one of these addresses.

@@ -96,6 +96,11 @@ public final class StoredNode {
         return SerfSnapshot.read(lanFile).latestOf(names).map(name -> new Known(name, lanFile));
     }
 
+    /// The addresses of members that were alive when the agent last ran, which may include its own.
+    public List<String> liveMembers(int limit) {
+        return SerfSnapshot.read(lanFile).hosts().distinct().limit(limit).toList();
+    }
+
     /// The datacenter of a server's data, if that is known and isn't the configured one.
     public Optional<String> otherDatacenter(String configured) {
         // A member of the WAN pool is named NODE.DATACENTER.

@@ -10,7 +10,7 @@ public interface AgentControl {
     /// @throws IOException if it can't be killed, or is being stopped already
     void pause() throws IOException;
 
-    /// Starts the same command again, and returns when it runs.
+    /// Starts the command again, and returns when it runs.
     ///
     /// @throws IOException if it can't be started; the launcher ends then
     void resume() throws IOException;

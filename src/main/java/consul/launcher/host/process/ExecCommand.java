@@ -1,6 +1,7 @@
 package consul.launcher.host.process;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +30,13 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
         List<String> longer = new ArrayList<>(tail);
         longer.addAll(more);
         return new ExecCommand(leading, longer, environment);
+    }
+
+    /// With further variables.
+    public ExecCommand with(Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.putAll(more);
+        return new ExecCommand(leading, tail, all);
     }
 
     /// The shell code by which the starter script becomes the command. The script refers to the starter's own `$@`

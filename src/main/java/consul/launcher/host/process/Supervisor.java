@@ -6,7 +6,6 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// This is a state machine. Each `on…` method handles one event, on the thread that called [#run].
 public final class Supervisor implements AgentControl {
 
+    private static final int STOPPED_WITHOUT_LEAVING = 1;
     private static final int ENDED_BY_TERM = 143;
     private static final int ENDED_BY_KILL = 137;
     private static final int INTERNAL_ERROR = 70;
@@ -44,6 +44,8 @@ public final class Supervisor implements AgentControl {
         LEAVING,
         /// Consul has got the stop signal.
         STOPPING,
+        /// Consul was killed because its successor waits, and hasn't ended yet.
+        CUT_SHORT,
         /// Consul was killed in order to be started again, and hasn't ended yet.
         PAUSING,
         PAUSED,
@@ -52,11 +54,9 @@ public final class Supervisor implements AgentControl {
         ENDED
     }
 
-    private final ProcessBuilder consul;
-    private final List<String> command;
+    private final SupervisedCommand consul;
     private final Options options;
     private final SupervisorListener listener;
-    private final Runnable beforeReload;
     private final Log log;
     private final EventLoop events = new EventLoop();
 
@@ -71,19 +71,10 @@ public final class Supervisor implements AgentControl {
     private boolean killed;
     private int exitCode;
 
-    /// @param consul the whole command and its environment. It gets the launcher's stdin, stdout and stderr
-    public Supervisor(ProcessBuilder consul, Options options, SupervisorListener listener, Log log) {
-        this(consul, options, listener, () -> {}, log);
-    }
-
-    /// @param beforeReload runs before Consul gets HUP
-    public Supervisor(
-            ProcessBuilder consul, Options options, SupervisorListener listener, Runnable beforeReload, Log log) {
-        this.consul = consul.inheritIO();
-        this.command = List.copyOf(consul.command());
+    public Supervisor(SupervisedCommand consul, Options options, SupervisorListener listener, Log log) {
+        this.consul = consul;
         this.options = options;
         this.listener = listener;
-        this.beforeReload = beforeReload;
         this.log = log;
     }
 
@@ -99,7 +90,7 @@ public final class Supervisor implements AgentControl {
         if (Signals.isJvmEnding()) {
             return ENDED_BY_TERM;
         }
-        startChild(command);
+        startChild(consul.process());
         if (phase == Phase.ENDED) {
             return exitCode;
         }
@@ -120,10 +111,11 @@ public final class Supervisor implements AgentControl {
         return exitCode;
     }
 
-    /// Acts as on the signal TERM, but doesn't ask the listener whether the child leaves. May be called from any
-    /// thread.
-    public void stopWithoutLeaving() {
-        events.post(this::onStopWithoutLeaving);
+    /// Sends TERM without asking the listener whether the child leaves. May be called from any thread.
+    ///
+    /// @param grace after this time the child is killed, which counts as its ordinary stop
+    public void stopWithoutLeaving(Duration grace) {
+        events.post(() -> onStopWithoutLeaving(grace));
     }
 
     /// The first stop signal, `TERM` or `INT`; an empty string if there was none.
@@ -138,13 +130,21 @@ public final class Supervisor implements AgentControl {
 
     @Override
     public void resume() throws IOException {
-        await(request -> onResume(command, request));
+        ProcessBuilder process = prepareRestart();
+        await(request -> onResume(process, request));
     }
 
     @Override
     public void resumeWithout(String word) throws IOException {
-        List<String> shorter = command.stream().filter(it -> !it.equals(word)).toList();
-        await(request -> onResume(shorter, request));
+        ProcessBuilder process = prepareRestart();
+        process.command(
+                process.command().stream().filter(it -> !it.equals(word)).toList());
+        await(request -> onResume(process, request));
+    }
+
+    private ProcessBuilder prepareRestart() {
+        log.guard("preparing the restart", consul::beforeRestart);
+        return consul.process();
     }
 
     private void await(Consumer<CompletableFuture<Void>> event) throws IOException {
@@ -192,7 +192,7 @@ public final class Supervisor implements AgentControl {
     }
 
     private void prepareReload() {
-        log.guard("preparing the reload", beforeReload);
+        log.guard("preparing the reload", consul::beforeReload);
     }
 
     private void onStopSignal(String signal) {
@@ -207,19 +207,24 @@ public final class Supervisor implements AgentControl {
                 askHowToEnd();
             }
             case PAUSED -> end(0);
-            case STOPPING, PAUSING, LEFT, ENDED -> {}
+            case STOPPING, CUT_SHORT, PAUSING, LEFT, ENDED -> {}
         }
     }
 
-    private void onStopWithoutLeaving() {
+    private void onStopWithoutLeaving(Duration grace) {
         if (phase != Phase.RUNNING) {
             onStopSignal("TERM");
             return;
         }
         stopSignal = "TERM";
         phase = Phase.STOPPING;
-        events.startTimer(options.stopTimeout(), this::onStopTimeout);
+        events.startTimer(grace, this::onGraceOver);
         sendStopSignal(stopSignal);
+    }
+
+    private void onGraceOver() {
+        phase = Phase.CUT_SHORT;
+        send("KILL");
     }
 
     /// On a terminating instance the container may be stopped too late, or not at all.
@@ -261,8 +266,10 @@ public final class Supervisor implements AgentControl {
         events.cancelTimer();
         if (phase == Phase.PAUSING) {
             enterPause();
+        } else if (phase == Phase.CUT_SHORT) {
+            end(STOPPED_WITHOUT_LEAVING);
         } else if (phase == Phase.RUNNING && listener.restartsAfter(code)) {
-            startChild(command);
+            startChild(prepareRestart());
         } else {
             if (!killed) {
                 SignalDeath.of(code, stopSignal).ifPresent(log::error);
@@ -285,10 +292,10 @@ public final class Supervisor implements AgentControl {
         }
     }
 
-    private void onResume(List<String> words, CompletableFuture<Void> request) {
+    private void onResume(ProcessBuilder process, CompletableFuture<Void> request) {
         if (phase == Phase.PAUSED) {
             events.cancelTimer();
-            startChild(words);
+            startChild(process);
         }
         if (child != null) {
             request.complete(null);
@@ -303,14 +310,14 @@ public final class Supervisor implements AgentControl {
         end(INTERNAL_ERROR);
     }
 
-    private void startChild(List<String> words) {
+    private void startChild(ProcessBuilder process) {
         try {
-            child = Child.start(consul.command(words), options.session(), options.stopTimeout());
+            child = Child.start(process.inheritIO(), options.session(), options.stopTimeout());
             child.onExit(code -> events.post(() -> onExit(code)));
             phase = Phase.RUNNING;
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
-            log.error("can't start " + consul.command().getFirst() + ": "
+            log.error("can't start " + process.command().getFirst() + ": "
                     + ResourceLimits.describe(e).orElse(message));
             end(CANNOT_EXECUTE);
         }

@@ -60,6 +60,19 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
         noteIfAlone();
     }
 
+    /// Warns of a standby client whose Consul leaves on TERM, whatever `CONSUL_LEAVE` says.
+    ///
+    /// @param leavesByDefault whether it does so if the user's configuration doesn't say
+    public void giveOnStandby(Settings settings, boolean leavesByDefault) {
+        Optional<ExplicitSettings.Setting> given = agent.explicit().find(ConsulOption.LEAVE_ON_TERMINATE);
+        boolean leaves = given.map(ExplicitSettings.Setting::isTrue).orElse(leavesByDefault);
+        if (settings.container().isStandby() && leaves) {
+            String setting = given.map(ExplicitSettings.Setting::by).orElse("leave_on_terminate");
+            diagnostics.warn("standby not working: each handover makes the agent leave, which ends its services and"
+                    + " sessions: set " + setting + " to false, in both tasks");
+        }
+    }
+
     private void warnOfUser(Settings settings, ProcessCredentials self) {
         switch (user) {
             case Privileges.Kept kept -> kept.warning().ifPresent(diagnostics::warn);

@@ -1,5 +1,6 @@
 package consul.launcher.start.context;
 
+import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -54,7 +55,7 @@ public record LauncherContext(
                 InstantSource.system(),
                 Path.of("/proc"),
                 Path.of("/etc"),
-                CommandRunner.real(),
+                ConsulVersion.askingOnce(CommandRunner.real()),
                 IdentityResolver::resolve);
     }
 

@@ -86,7 +86,7 @@ final class CheckHandover {
         }
         // Consul would give this token to a check of its configuration that has none.
         boolean replacesEmptyToken = ExplicitSettings.of(arguments).has("acl.tokens.config_file_service_registration");
-        Supplier<ConsulVersion> version = ConsulVersion.askOnce(context.runner());
+        Supplier<ConsulVersion> version = () -> ConsulVersion.askOrCurrent(context.runner());
         return new StoredRegistrations(copies.files())
                 .checksOfServices().stream()
                         .filter(check -> !replacesEmptyToken || !check.token().isEmpty())

@@ -17,6 +17,9 @@ record DataDirectoryWait(ContainerSettings settings, Log log) {
     /// The time between two checks. Short, because no agent runs between the old task's exit and the next check.
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /// As above, once a standby client was asked to hand the directory back.
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(25);
+
     /// @param meanwhile runs between two checks
     /// @throws LaunchException if the directory is still in use when the time is over
     void untilFree(DataDirectory data, Runnable meanwhile) {
@@ -28,7 +31,7 @@ record DataDirectoryWait(ContainerSettings settings, Log log) {
             log.info(conflict.get() + ": this standby waits for it to end");
             while (data.claim().isPresent()) {
                 meanwhile.run();
-                pause();
+                pause(PAUSE);
             }
             return;
         }
@@ -60,14 +63,14 @@ record DataDirectoryWait(ContainerSettings settings, Log log) {
             if (!hasAsked && request.exists()) {
                 hasAsked = request.tryTake();
             }
-            pause();
+            pause(hasAsked ? SHORT_PAUSE : PAUSE);
             conflict = data.claim();
         }
     }
 
-    private static void pause() {
+    private static void pause(Duration time) {
         try {
-            Thread.sleep(PAUSE);
+            Thread.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LaunchException(LaunchException.FAILED, "interrupted");

@@ -6,6 +6,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.start.context.Product;
 import consul.launcher.start.plan.LaunchPlan;
+import java.util.List;
 
 /// Logs a launch plan before it is carried out, with secrets masked. For a command other than an agent, logs only the
 /// warnings.
@@ -23,11 +24,15 @@ final class LaunchPlanLog {
         plan.protections().ifPresent(protections -> log.info(protections.summary()));
         plan.notes().forEach(log::info);
         plan.steps().forEach(step -> log.info(step.description()));
-        for (Flag flag : SecretMasker.flags(plan.flags())) {
+        writeFlags(plan.flags(), log);
+        String mode = plan.mode() == Mode.SUPERVISE ? "supervised" : "in the launcher's place";
+        log.info("starting " + plan.shownProgram() + " as " + plan.privileges().describe() + ", " + mode);
+    }
+
+    static void writeFlags(List<Flag> flags, Log log) {
+        for (Flag flag : SecretMasker.flags(flags)) {
             log.info("flag " + LaunchPlan.shown(flag.words()) + "  from "
                     + flag.origin().describe());
         }
-        String mode = plan.mode() == Mode.SUPERVISE ? "supervised" : "in the launcher's place";
-        log.info("starting " + plan.shownProgram() + " as " + plan.privileges().describe() + ", " + mode);
     }
 }

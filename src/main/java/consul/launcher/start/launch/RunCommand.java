@@ -2,7 +2,6 @@ package consul.launcher.start.launch;
 
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.FailSafe;
-import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.SetupStep;
@@ -29,10 +28,6 @@ public final class RunCommand {
 
     /// Exit code by which `decide` tells the starter script to run `await-data`, and then to ask again (EX_TEMPFAIL).
     private static final int DATA_IN_USE = 75;
-
-    /// Consul reads these secrets from files. As variables, its script checks and watch handlers would inherit them.
-    private static final List<String> WITHHELD_SECRETS =
-            List.of(Variables.CONSUL_ACL_MANAGEMENT_TOKEN.name(), Variables.CONSUL_TLS_KEY.name());
 
     private static final SupervisorListener NO_WATCH = new SupervisorListener() {};
 
@@ -73,7 +68,7 @@ public final class RunCommand {
                 return DATA_IN_USE;
             }
             // Any other command, such as a shell, may start the launcher again and needs the secrets for that.
-            List<String> withheld = plan.role().isPresent() ? WITHHELD_SECRETS : List.of();
+            List<String> withheld = plan.role().isPresent() ? ConsulProcess.WITHHELD_SECRETS : List.of();
             return context.become(plan.execution(), arguments.size(), withheld);
         }
     }
@@ -110,7 +105,7 @@ public final class RunCommand {
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
         log.setJson(LogFormat.isJson(arguments, context.settings().container()));
-        return takeover.planner().plan(arguments).orThrow();
+        return takeover.plan(arguments);
     }
 
     private DataDirectory dataDirectory(LaunchPlan plan) {
@@ -174,15 +169,10 @@ public final class RunCommand {
 
     private int supervise(LaunchPlan plan, SupervisorListener watch) {
         var starter = new StarterVariables(environment);
-        ProcessBuilder consul = new ProcessBuilder(plan.execution().words());
-        consul.environment().putAll(plan.execution().environment());
-        starter.restore(consul.environment());
-        WITHHELD_SECRETS.forEach(consul.environment()::remove);
-
         Session session = Session.available(environment);
         Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
-        var supervisor = new Supervisor(consul, options, watch, new SecretRenewal(plan, context)::run, log);
+        var supervisor = new Supervisor(new ConsulProcess(plan, context), options, watch, log);
         if (context.settings().container().isStandby() && plan.keepsData()) {
             new Standby(plan.dataDirectory(), log).handBackOnRequest(supervisor);
         }

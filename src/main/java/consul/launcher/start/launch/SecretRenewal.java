@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the `_FILE` secrets again before Consul reloads, with the same checks as at a start.
+/// Reads the `_FILE` secrets again before Consul reloads or is restarted, with the same checks as at a start.
 record SecretRenewal(LaunchPlan plan, LauncherContext context) {
 
     void run() {

@@ -13,7 +13,11 @@ import java.time.Duration;
 /// only gets a revision that has worked there.
 record Standby(Path data, Log log) {
 
-    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration INTERVAL = Duration.ofMillis(25);
+
+    /// How long Consul has to end. Short, so that the other task starts nearly as early as without a standby client:
+    /// Consul ignores TERM while it starts, and waits a second for blocking queries after it has closed its API.
+    private static final Duration GRACE = Duration.ofMillis(200);
 
     /// Stops the agent as soon as another launcher waits for the data directory. The container then exits, and waits
     /// again after its restart.
@@ -34,7 +38,7 @@ record Standby(Path data, Log log) {
                 Thread.sleep(INTERVAL);
             }
             log.info("another launcher waits for the data directory, so this standby hands it back and ends");
-            supervisor.stopWithoutLeaving();
+            supervisor.stopWithoutLeaving(GRACE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

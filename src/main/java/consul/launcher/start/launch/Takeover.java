@@ -9,11 +9,13 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.tls.TlsException;
+import consul.launcher.common.variable.Origin;
 import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanner;
+import consul.launcher.start.plan.PassedServers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,6 +33,9 @@ final class Takeover {
     private static final Duration SERVERS_INTERVAL = Duration.ofSeconds(20);
     private static final Duration CHECKS_INTERVAL = Duration.ofSeconds(1);
 
+    /// No deployment replaces all servers within this time.
+    private static final Duration SEARCH_LIFETIME = Duration.ofMinutes(1);
+
     /// An agent that hasn't answered for this long may have stopped running its checks too.
     private static final Duration STATUS_LIFETIME = Duration.ofSeconds(10);
 
@@ -45,7 +50,8 @@ final class Takeover {
     private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
 
     private @Nullable ConsulClient running;
-    private List<String> servers = List.of();
+    private Optional<PassedServers> servers = Optional.empty();
+    private Instant serversExpire = Instant.MIN;
     private Instant serversDue = Instant.MIN;
     private Map<String, String> statuses = Map.of();
     private Instant statusesDue = Instant.MIN;
@@ -56,9 +62,19 @@ final class Takeover {
         this.changes = context.log().withoutRepetitions();
     }
 
-    /// A planner that uses all that is known by now.
-    LaunchPlanner planner() {
-        return new LaunchPlanner(context, this::identity, servers);
+    /// Plans the launch with all that is known by now. A recent search isn't repeated, since that takes seconds in
+    /// which the instance has no agent.
+    LaunchPlan plan(List<String> arguments) {
+        Optional<PassedServers> known =
+                servers.filter(_ -> context.clock().instant().isBefore(serversExpire));
+        LaunchPlan plan = new LaunchPlanner(context, this::identity, known)
+                .plan(arguments)
+                .orThrow();
+        if (known.isEmpty()) {
+            servers = plan.servers().filter(found -> !found.areMissing());
+            serversExpire = context.clock().instant().plus(SEARCH_LIFETIME);
+        }
+        return plan;
     }
 
     private IdentityLookup.Result identity(MetadataSettings settings, Set<IdentityField> wanted) {
@@ -80,10 +96,15 @@ final class Takeover {
             statusesDue = now.plus(CHECKS_INTERVAL);
             running(plan).ifPresent(this::askForStatuses);
         }
-        if (plan.discovery().searchesByTag() && !now.isBefore(serversDue)) {
+        if (inheritsServers(plan) && !now.isBefore(serversDue)) {
             serversDue = now.plus(SERVERS_INTERVAL);
-            running(plan).ifPresent(this::askForServers);
+            running(plan).ifPresent(client -> askForServers(client, plan));
         }
+    }
+
+    /// Any task but a standby has to find the servers itself, so that a revision that can't stops its deployment.
+    private boolean inheritsServers(LaunchPlan plan) {
+        return context.settings().container().isStandby() && plan.discovery().searchesByTag();
     }
 
     private void askForStatuses(ConsulClient client) {
@@ -94,10 +115,13 @@ final class Takeover {
     }
 
     /// The next client needs them: with TLS, a client has no API until it has found a server.
-    private void askForServers(ConsulClient client) {
+    private void askForServers(ConsulClient client, LaunchPlan plan) {
         if (client.peers() instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty()) {
-            servers = peers.stream().map(Member::host).sorted().toList();
-            changes.info("the servers for a takeover are " + String.join(", ", servers));
+            List<String> hosts = peers.stream().map(Member::host).sorted().toList();
+            Origin origin = Origin.byDefault("the servers of the client that ran before");
+            servers = plan.servers().map(found -> found.withAddresses(hosts, origin));
+            serversExpire = Instant.MAX;
+            changes.info("the servers for a takeover are " + String.join(", ", hosts));
         }
     }
 

@@ -10,7 +10,6 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
-import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.container.AddressFlags;
@@ -62,7 +61,7 @@ final class AgentPlanner {
     }
 
     /// @param knownServers see [LaunchPlanner]
-    LaunchPlanResult plan(List<String> knownServers) {
+    LaunchPlanResult plan(Optional<PassedServers> knownServers) {
         // What the user asks for.
         List<Flag> addressFlags = addressFlags();
         AgentDefinition given = readDefinition(addressFlags);
@@ -92,10 +91,9 @@ final class AgentPlanner {
         Identity identity = newServer.withEmptySince(instance, context.clock().instant());
 
         // The command line.
-        Sourced<List<String>> servers = knownServers.isEmpty()
-                ? searchServers(cluster, identity, discovery)
-                : new Sourced<>(knownServers, Origin.byDefault("the servers of the client that ran before"));
-        var builder = new AgentCommandBuilder(agent, identity, host(data, servers), diagnostics);
+        PassedServers servers = knownServers.orElseGet(() -> searchServers(cluster, identity, discovery));
+        servers.explain(diagnostics);
+        var builder = new AgentCommandBuilder(agent, identity, host(data, servers.addresses()), diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
         List<Flag> deferral = newServer.deferralOfBootstrap(identity);
 
@@ -103,6 +101,7 @@ final class AgentPlanner {
         var advice = new AgentAdvice(agent, user, diagnostics);
         advice.give(context, cluster, data, generated.secrets());
         advice.giveOnDerivedFlags(settings);
+        advice.giveOnStandby(settings, /* leavesByDefault= */ false);
         Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
                 .plan(data, generated.secrets(), identity);
 
@@ -115,9 +114,10 @@ final class AgentPlanner {
                 Stream.concat(flags.stream(), deferral.stream()).toList(),
                 user,
                 setup.steps(),
-                execution(user, flags).followedBy(Flag.wordsOf(deferral)),
+                execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()),
                 identity,
                 discovery,
+                Optional.of(servers),
                 agentSetup,
                 diagnostics.notes(),
                 diagnostics.faults(),
@@ -147,10 +147,9 @@ final class AgentPlanner {
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }
 
-    private Sourced<List<String>> searchServers(Settings cluster, Identity identity, Discovery discovery) {
-        List<String> servers = new CloudAutoJoin(cluster, identity, context.runner())
-                .serversToPass(discovery, diagnostics, context.log());
-        return new Sourced<>(servers, Origin.metadata("EC2 API, by the servers' tag"));
+    private PassedServers searchServers(Settings cluster, Identity identity, Discovery discovery) {
+        return new CloudAutoJoin(cluster, identity, context.runner())
+                .serversToPass(discovery, diagnostics::warn, context.log());
     }
 
     private Host host(Path data, Sourced<List<String>> foundServers) {
@@ -163,7 +162,7 @@ final class AgentPlanner {
                 hostName(),
                 data,
                 foundServers,
-                ConsulVersion.askOnce(context.runner()));
+                () -> ConsulVersion.askOrCurrent(context.runner()));
     }
 
     /// The name that Consul takes without `-node`; empty if it can't be read.

@@ -1,13 +1,14 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.ConsulVersion;
-import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Message;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.time.SteadyClock;
+import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.container.CommandRunner;
@@ -20,7 +21,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
@@ -39,33 +42,39 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         this(settings, identity, runner, CloudAutoJoin::connects);
     }
 
-    /// The addresses that Consul should join in addition to its own search. Empty if that search works, or if the
-    /// launcher will make the running agent join through its API, which doesn't delay the start.
-    public List<String> serversToPass(Discovery discovery, Diagnostics diagnostics, Log log) {
+    /// Why Consul's search fails or may fail.
+    ///
+    /// @param environment variables that make it fail at once. Consul ends its search before it tries any address,
+    ///     and that takes a minute and a half where packets are dropped
+    public record Obstacle(String text, Map<String, String> environment) {
+
+        Obstacle(String text) {
+            this(text, Map.of());
+        }
+    }
+
+    /// Searches in Consul's place. Passes no address if Consul's search works, or if the launcher will make the running
+    /// agent join through its API, which doesn't delay the start.
+    public PassedServers serversToPass(Discovery discovery, Consumer<String> warnings, Log log) {
         boolean supervises = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
         boolean joinsByApi = supervises && !discovery.hasOwnPace() && !discovery.guardsApi();
         if (!discovery.searchesByTag() || joinsByApi) {
-            return List.of();
+            return PassedServers.NONE;
         }
-        Optional<String> obstacle = obstacle();
+        Optional<Obstacle> obstacle = obstacle();
         if (obstacle.isEmpty()) {
-            return List.of();
+            return PassedServers.NONE;
         }
-        List<String> addresses = search(discovery, diagnostics, log);
-        if (addresses.isEmpty()) {
-            diagnostics.warn(obstacle.get() + ", and the launcher found no server either: see consul-launcher doctor");
-        } else {
-            diagnostics.note(obstacle.get() + ", so the launcher passes the addresses that it found");
-        }
-        return addresses;
+        List<String> addresses = search(discovery, warnings, log);
+        return new PassedServers(new Sourced<>(addresses, Origin.metadata("EC2 API, by the servers' tag")), obstacle);
     }
 
-    private List<String> search(Discovery discovery, Diagnostics diagnostics, Log log) {
+    private List<String> search(Discovery discovery, Consumer<String> warnings, Log log) {
         if (!settings.problems(Part.EC2_API).isEmpty()) {
             return List.of();
         }
         ServerSearch search = askOperator(discovery, log);
-        search.problems().forEach(diagnostics::warn);
+        search.problems().forEach(warnings);
         return search.addresses();
     }
 
@@ -77,15 +86,15 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         return ServerSearch.run(operator, log);
     }
 
-    /// Why Consul's search fails or may fail; empty if nothing is in its way.
-    public Optional<String> obstacle() {
+    /// Empty if nothing is in the way of Consul's search.
+    public Optional<Obstacle> obstacle() {
         if (!asksDualStack()) {
             return Optional.empty();
         }
         Optional<Sourced<URI>> custom = settings.ec2Api().endpoint();
         if (custom.isPresent()) {
-            return Optional.of("this Consul can't search by tag while "
-                    + custom.get().origin().detail() + " is set");
+            return Optional.of(new Obstacle("this Consul can't search by tag while "
+                    + custom.get().origin().detail() + " is set"));
         }
         Optional<Sourced<String>> region = settings.agent().region().or(identity::region);
         if (region.isEmpty()) {
@@ -94,9 +103,20 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         URI endpoint = dualStackEndpoint(region.get().value());
         String searches = "this Consul searches by tag at " + endpoint.getHost();
         if (settings.ec2Api().proxies().of(endpoint).isPresent()) {
-            return Optional.of(searches + ", which the proxy may not allow");
+            return Optional.of(new Obstacle(searches + ", which the proxy may not allow"));
         }
-        return reachable.test(endpoint) ? Optional.empty() : Optional.of(searches + ", which can't be reached");
+        if (reachable.test(endpoint)) {
+            return Optional.empty();
+        }
+        // EC2's usual endpoint, since script checks and watch handlers inherit the variable.
+        Map<String, String> environment = Map.of(
+                Variables.AWS_ENDPOINT_URL_EC2.name(), ipv4Endpoint(region.get().value()));
+        return Optional.of(new Obstacle(searches + ", which can't be reached", environment));
+    }
+
+    private static String ipv4Endpoint(String region) {
+        String domain = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
+        return "https://ec2." + region + "." + domain;
     }
 
     private static URI dualStackEndpoint(String region) {

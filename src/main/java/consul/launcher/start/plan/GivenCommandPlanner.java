@@ -68,7 +68,9 @@ final class GivenCommandPlanner {
 
         Settings cluster = settings.with(discovery.implied());
         new FeatureCheck(cluster, diagnostics).run(agent);
-        new AgentAdvice(agent, user, diagnostics).give(context, cluster, data, List.of());
+        var advice = new AgentAdvice(agent, user, diagnostics);
+        advice.give(context, cluster, data, List.of());
+        advice.giveOnStandby(settings, /* leavesByDefault= */ !agent.isServer());
 
         var newServer = new NewServer(agent, cluster, data);
         Identity identity = Identity.unknown();
@@ -93,6 +95,7 @@ final class GivenCommandPlanner {
                         .followedBy(Flag.wordsOf(flags)),
                 identity,
                 discovery,
+                /* servers= */ Optional.empty(),
                 agentSetup,
                 diagnostics.notes(),
                 diagnostics.faults(),
@@ -120,6 +123,7 @@ final class GivenCommandPlanner {
                 ContainerPlanner.execution(user, command.added(), command.given()),
                 Identity.unknown(),
                 Discovery.NONE,
+                /* servers= */ Optional.empty(),
                 /* setup= */ Optional.empty(),
                 diagnostics.notes(),
                 diagnostics.faults(),

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 /// @param execution the command that is run
 /// @param identity what the metadata service has reported about this instance
 /// @param discovery how the agent finds its cluster
+/// @param servers the addresses that the launcher has found for it; empty if the command takes no derived flags
 /// @param setup what its protections depend on; empty unless it is a server or a client
 /// @param settingsWarnings warnings about settings that are probably unintended, or won't work
 /// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
@@ -47,6 +48,7 @@ public record LaunchPlan(
         ExecCommand execution,
         Identity identity,
         Discovery discovery,
+        Optional<PassedServers> servers,
         Optional<AgentSetup> setup,
         List<String> notes,
         List<Problem> faults,
@@ -99,6 +101,10 @@ public record LaunchPlan(
         return flags.stream()
                 .filter(flag -> !flag.origin().equals(Origin.argument()))
                 .anyMatch(flag -> flag.words().contains(AgentArguments.NO_BOOTSTRAP));
+    }
+
+    public List<Flag> flagsFrom(Origin origin) {
+        return flags.stream().filter(flag -> flag.origin().equals(origin)).toList();
     }
 
     /// What follows `agent` on the command line of an agent.

@@ -14,15 +14,16 @@ import consul.launcher.start.advice.VariableNames;
 import consul.launcher.start.context.LauncherContext;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides what a launch does: which command runs, as which user, with which flags, and which files are changed first.
 /// Reads files and asks the metadata service, but changes nothing.
 ///
-/// @param knownServers the servers' addresses, if the previous client on this instance has reported them
-public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, List<String> knownServers) {
+/// @param knownServers takes the place of the launcher's search for the servers
+public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Optional<PassedServers> knownServers) {
 
     public LaunchPlanner(LauncherContext context) {
-        this(context, context.metadata(), List.of());
+        this(context, context.metadata(), Optional.empty());
     }
 
     /// @param arguments the container's arguments

@@ -65,7 +65,7 @@ final class SupervisorProcessIT {
     /// With the signals as they are by default: a build in the background ignores some, and children inherit that.
     private CompletableFuture<Integer> supervise(Duration stopTimeout) {
         Supervisor supervisor = new Supervisor(
-                new ProcessBuilder(
+                () -> new ProcessBuilder(
                         "env",
                         "--default-signal",
                         programs.bin().resolve("consul").toString()),
@@ -158,7 +158,7 @@ final class SupervisorProcessIT {
     static final class EndingJvm {
         public static void main(String[] args) {
             Supervisor supervisor = new Supervisor(
-                    new ProcessBuilder("touch", args[0]),
+                    () -> new ProcessBuilder("touch", args[0]),
                     new Supervisor.Options(LONG, Session.SHARED, false),
                     new SupervisorListener() {},
                     new RecordedLog().log());

@@ -1,0 +1,52 @@
+package consul.launcher.start.launch;
+
+import consul.launcher.common.settings.Variables;
+import consul.launcher.host.process.ExecCommand;
+import consul.launcher.host.process.SupervisedCommand;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.plan.LaunchPlan;
+import java.util.List;
+
+/// Consul's process by its launch plan. A restart renews what a new task would find changed: the secrets in files, and
+/// the servers' addresses. The other flags stay, since the launcher's watch of the agent is built on them.
+final class ConsulProcess implements SupervisedCommand {
+
+    /// Consul reads these secrets from files. As variables, its script checks and watch handlers would inherit them.
+    static final List<String> WITHHELD_SECRETS =
+            List.of(Variables.CONSUL_ACL_MANAGEMENT_TOKEN.name(), Variables.CONSUL_TLS_KEY.name());
+
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private volatile ExecCommand command;
+
+    ConsulProcess(LaunchPlan plan, LauncherContext context) {
+        this.plan = plan;
+        this.context = context;
+        this.command = plan.execution();
+    }
+
+    @Override
+    public ProcessBuilder process() {
+        ProcessBuilder consul = new ProcessBuilder(command.words());
+        consul.environment().putAll(command.environment());
+        new StarterVariables(context.settings().environment()).restore(consul.environment());
+        WITHHELD_SECRETS.forEach(consul.environment()::remove);
+        return consul;
+    }
+
+    @Override
+    public void beforeReload() {
+        renewSecrets();
+    }
+
+    @Override
+    public void beforeRestart() {
+        renewSecrets();
+        command = new JoinRenewal(plan, context).command().orElse(command);
+    }
+
+    /// A reload and a restart come from different threads.
+    private synchronized void renewSecrets() {
+        new SecretRenewal(plan, context).run();
+    }
+}

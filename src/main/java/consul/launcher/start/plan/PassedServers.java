@@ -1,0 +1,48 @@
+package consul.launcher.start.plan;
+
+import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.common.variable.Origin;
+import consul.launcher.common.variable.Sourced;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The addresses that Consul joins in addition to its own search by tag.
+///
+/// @param obstacle why that search fails; empty if it works, or if the agent doesn't depend on it
+public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJoin.Obstacle> obstacle) {
+
+    static final PassedServers NONE =
+            new PassedServers(new Sourced<>(List.of(), Origin.byDefault("no search")), Optional.empty());
+
+    public PassedServers withAddresses(List<String> others, Origin origin) {
+        return new PassedServers(new Sourced<>(others, origin), obstacle);
+    }
+
+    /// Whether Consul depends on addresses, and there are none.
+    public boolean areMissing() {
+        return obstacle.isPresent() && addresses.value().isEmpty();
+    }
+
+    /// The variables for Consul. Without addresses its own search is left alone, since that is its only chance.
+    public Map<String, String> environment() {
+        return obstacle.filter(_ -> !areMissing())
+                .map(CloudAutoJoin.Obstacle::environment)
+                .orElse(Map.of());
+    }
+
+    void explain(Diagnostics diagnostics) {
+        if (obstacle.isEmpty()) {
+            return;
+        }
+        String why = obstacle.get().text();
+        if (areMissing()) {
+            diagnostics.warn(why + ", and the launcher found no server either: see consul-launcher doctor");
+        } else {
+            diagnostics.note(why + ", so the launcher passes the addresses that it found");
+        }
+        environment()
+                .forEach((name, value) ->
+                        diagnostics.note("Consul gets " + name + "=" + value + ", so that its search doesn't wait"));
+    }
+}

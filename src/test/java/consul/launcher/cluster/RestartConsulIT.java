@@ -1,0 +1,114 @@
+package consul.launcher.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.common.json.Json;
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// A Consul that the launcher restarts gets what a new task would get. The agents join only by tag, and Consul's own
+/// search fails because of `AWS_ENDPOINT_URL_EC2`.
+@Execution(ExecutionMode.CONCURRENT)
+final class RestartConsulIT extends WithSnapshots {
+
+    private static final String DEFAULT_TOKEN = "CONSUL_ACL_DEFAULT_TOKEN";
+
+    @Test
+    void aHungClientComesBackWithItsServicesAndFindsTheServerThatRunsNow() throws IOException {
+        prepareWithTag("127.0.190.");
+        LocalAgent lost = startServer(1);
+        LocalCluster.until(lost::logTail, lost::isReady);
+        LocalAgent client = startClient(3);
+        client.awaitLog("healthy: the agent works");
+        assertEquals(200, client.put("/v1/agent/service/register", "{\"Name\": \"web\"}"));
+        ProcessHandle hung = client.processes("consul").getFirst();
+
+        Running.send("STOP", Long.toString(hung.pid()));
+        lose(lost, "terminate");
+        LocalAgent server = startServer(2);
+        LocalCluster.until("the hung Consul to end", () -> !hung.isAlive());
+
+        Eventually.until(
+                client::logTail,
+                () -> client.get("/v1/catalog/services").orElse("").contains("web"));
+        assertEquals(List.of(server.spec().address()), joinedAddresses(client));
+    }
+
+    @Test
+    void aServerThatBootstrapsGetsTheMembersAndTheSecretsOfThatMoment() throws IOException {
+        prepareWithTag("127.0.191.");
+        Path file =
+                Files.writeString(directory.resolve("token"), UUID.randomUUID().toString());
+        variables.put("CONSUL_ACL_DEFAULT_ON_SERVERS", "true");
+        variables.remove(DEFAULT_TOKEN);
+        variables.put(DEFAULT_TOKEN + "_FILE", file.toString());
+        variables.put("CONSUL_QUORUM_RECOVERY", "advise");
+        variables.put("BOOTSTRAP_EXPECT", "2");
+        LocalAgent first = startServer(1);
+        LocalCluster.until(first::logTail, first::answers);
+
+        String rotated = UUID.randomUUID().toString();
+        Files.writeString(file, rotated);
+        variables.put("BOOTSTRAP_EXPECT", "");
+        LocalAgent second = startServer(2);
+        LocalCluster.until(first::logTail, first::isReady);
+
+        assertAll(
+                () -> assertEquals(List.of(second.spec().address()), joinedAddresses(first)),
+                () -> Eventually.until(
+                        first::logTail,
+                        () -> first.as("").get("/v1/acl/token/self").orElse("").contains(rotated)));
+    }
+
+    private void prepareWithTag(String prefix) throws IOException {
+        prepare(prefix, "");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
+        variables.putAll(ClusterSecrets.tokens());
+        variables.put("CONSUL_ACL_POLICY", "deny");
+        cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
+        if (cluster.consul().version().startsWith("Consul v1.8.")) {
+            poseAsCurrentConsul();
+        } else {
+            variables.putAll(ClusterSecrets.certificates(cluster));
+        }
+    }
+
+    /// The launcher searches only in the place of Consul 1.22 or newer. It then writes that version's names for two
+    /// tokens, which this script changes back.
+    private void poseAsCurrentConsul() throws IOException {
+        Path bin = cluster.share("bin");
+        Path script = Files.writeString(
+                bin.resolve("consul"), """
+                #!/bin/sh
+                [ "$1" != version ] || exec echo Consul v1.22.0
+                sed -i 's/initial_management/master/; s/agent_recovery/agent_master/' "$CONSUL_CONFIG_DIR/launcher-secrets.json"
+                exec '%s' "$@"
+                """.formatted(cluster.consul().binary()));
+        assertTrue(script.toFile().setExecutable(true));
+        variables.put("PATH", bin + ":" + System.getenv("PATH"));
+    }
+
+    private static List<String> joinedAddresses(LocalAgent agent) {
+        return Json.objectOrMissing(agent.get("/v1/agent/self").orElseThrow())
+                .at("/DebugConfig/RetryJoinLAN")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(entry -> !entry.startsWith("provider="))
+                .toList();
+    }
+}
