@@ -37,6 +37,24 @@ server:
     serve-expired-reply-ttl: 1
     # A client that didn't answer is asked again after a second, not after 15 minutes.
     infra-host-ttl: 1
+    # The least time for an answer. By default fast answers shorten it to 50 ms, and slow names then fail. A lost query
+    # is repeated after this time, so two tries must fit into the 5 s that musl waits.
+    infra-cache-min-rtt: 2300
+
+    # One query at a time on a connection. Consul answers them in order, so a slow name would hold up the others.
+    max-reuse-tcp-queries: 1
+    # Wait for Consul's own error. Several timeouts in a row would mark the client as down for all names.
+    tcp-auth-query-timeout: 60000
+
+    # Room for bursts, for queries that wait, and for callers that use TCP.
+    so-rcvbuf: 4m
+    num-queries-per-thread: 2048
+    incoming-num-tcp: 200
+    outgoing-num-tcp: 200
+
+    # As Consul does, add the targets' addresses to an SRV answer, and send by UDP as much as the caller accepts.
+    minimal-responses: no
+    max-udp-size: 65536
 
 forward-zone:
     name: consul.
@@ -54,6 +72,13 @@ set -e
 address=169.254.172.1
 from_dhcp=/run/systemd/resolve/resolv.conf
 
+# Adds a setting if the installed unbound has that option, since it doesn't start with an unknown one.
+set_if_known() {
+    if unbound-checkconf -o "$1" /dev/null >/dev/null; then
+        echo "server: $1: $2" >>/run/consul-dns.conf
+    fi
+}
+
 case $1 in
 prepare)
     for outside in en+ eth+; do
@@ -66,6 +91,13 @@ prepare)
     servers=$(sed -n 's/^nameserver //p' $from_dhcp | grep -Fvx -e $address -e 127.0.0.1)
     printf 'forward-zone:\n    name: .\n' >/run/consul-dns.conf
     printf '    forward-addr: %s\n' $servers >>/run/consul-dns.conf
+
+    # Of several name servers one may be silent. unbound tries it twice or more before the next, while the caller waits.
+    [ "$(echo "$servers" | wc -l)" = 1 ] || echo 'server: infra-cache-min-rtt: 600' >>/run/consul-dns.conf
+
+    # No query is dropped because it has waited for 1.9 s, or because 1,000 from its address are waiting.
+    set_if_known discard-timeout 0
+    set_if_known wait-limit 0
     ;;
 started)
     # No second name server: it would deny names in .consul, and musl takes the first answer of any.

@@ -9,7 +9,6 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
-import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -62,9 +61,7 @@ final class ForwardDnsConsulIT {
 
     @AfterEach
     void terminate() {
-        instance.close();
-        // JUnit would warn of each symbolic link.
-        Unchecked.delete(directory.resolve("disk"));
+        instance.terminate();
     }
 
     @Test
@@ -221,6 +218,16 @@ final class ForwardDnsConsulIT {
         awaitAnswer("vpc.example", "10.0.0.9");
     }
 
+    /// The options get names that this unbound lacks, as an older one lacks their real names.
+    @Test
+    void theResolverStartsWithAnUnboundThatLacksTheNewerOptions() {
+        instance.shell("sed -E 's/discard-timeout|wait-limit/unknown-&/' terraform/forward-dns.sh | sh");
+        instance.startClient(Map.of("web", WEB_ADDRESS));
+
+        assertResolves(WEB, WEB_ADDRESS);
+        assertResolves("vpc.example", "10.0.0.9");
+    }
+
     @Test
     void aFailedInstallationIsRetried() {
         Running.Finished userData =
@@ -238,9 +245,7 @@ final class ForwardDnsConsulIT {
 
     @Test
     void theUsersLinesRunAndOtherNamesResolveIfTheResolversPortIsTaken() {
-        Running other = instance.command(RealConsul.find().binary(), "agent", "-dev", "-dns-port=53")
-                .with("CHECKPOINT_DISABLE", "1")
-                .start();
+        Running other = instance.startConsul("-dns-port=53");
         Eventually.until(
                 other::toString,
                 () -> !instance.output("ss", "-Hlun", "sport = 53").isEmpty());

@@ -72,14 +72,25 @@ final class Instance implements AutoCloseable {
         String definitions = services.entrySet().stream()
                 .map(each -> "{ name = \"%s\", address = \"%s\" }".formatted(each.getKey(), each.getValue()))
                 .collect(Collectors.joining(", ", "services = [", "]"));
-        Running client = command(RealConsul.find().binary(), "agent", "-dev", "-hcl", definitions)
-                .with("CHECKPOINT_DISABLE", "1")
-                .start();
+        Running client = startConsul("-hcl", definitions);
         services.forEach((name, address) -> Eventually.until(
                 client::toString,
                 () -> output("dig", "+short", "@127.0.0.1", "-p", 8600, name + ".service.consul")
                         .equals(address)));
         return client;
+    }
+
+    /// Starts a real Consul that is its own server, and returns at once.
+    Running startConsul(String... flags) {
+        return command(RealConsul.find().binary(), "agent", "-dev", flags)
+                .with("CHECKPOINT_DISABLE", "1")
+                .start();
+    }
+
+    /// Ends it and deletes its disk, where JUnit would warn of each symbolic link.
+    void terminate() {
+        close();
+        Unchecked.delete(directory.resolve("disk"));
     }
 
     /// As at a loss of power.

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The resolver of one instance on loopback, with the configuration that a `forward-dns.sh` writes. It forwards
@@ -20,6 +21,8 @@ public final class Resolver implements AutoCloseable {
 
     /// The settings of unbound that name the instance's address, user and upstream resolvers.
     private static final List<String> OF_THE_INSTANCE = List.of("interface:", "username:", "include:");
+
+    private static final Pattern OPTIONAL_SETTING = Pattern.compile("(?m)^ +set_if_known (\\S+) (\\S+)$");
 
     private final InetSocketAddress address;
     private final Running program;
@@ -64,14 +67,29 @@ public final class Resolver implements AutoCloseable {
                     name: "."
                     forward-addr: %1$s@1
                 """.formatted(address, PORT);
-        io(() -> Files.writeString(file, settings + here));
         String unbound = Command.of("bin/lib/fetch/unbound")
                 .allowingDownloads()
                 .run()
                 .exits(0)
                 .stdout()
                 .strip();
+        io(() -> Files.writeString(file, settings + optionalSettings(script, unbound) + here));
         return Command.of(unbound, "-dd", "-p", "-c", file);
+    }
+
+    /// The settings that the script's `set_if_known` adds for this unbound.
+    private static String optionalSettings(String script, String unbound) {
+        return OPTIONAL_SETTING
+                .matcher(script)
+                .results()
+                .filter(setting -> hasOption(unbound, setting.group(1)))
+                .map(setting -> "server:\n    %s: %s\n".formatted(setting.group(1), setting.group(2)))
+                .collect(Collectors.joining());
+    }
+
+    private static boolean hasOption(String unbound, String option) {
+        Command check = Command.of(unbound + "-checkconf", "-o", option, "/dev/null");
+        return check.run().exitCode() == 0;
     }
 
     private static Command dnsmasq(String script, String address, Path file) {
