@@ -17,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -50,7 +49,7 @@ final class ApplicationsPageFargateConsulIT {
         });
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(SERVER.address()))) {
             Map<String, String> secrets = ClusterSecrets.all(cluster);
-            LocalAgent server = startServer(cluster, secrets);
+            LocalAgent server = ClusterSecrets.startServer(cluster, SERVER, secrets);
             LocalAgent client = startSidecar(cluster, secrets);
 
             LocalCluster.until(
@@ -91,17 +90,6 @@ final class ApplicationsPageFargateConsulIT {
     private static Optional<String> resolve(String name) {
         Command dig = Command.of("dig", "@" + TASK_LOOPBACK, "-p", "8600", "+short", name);
         return dig.run().exits(0).stdout().lines().findFirst();
-    }
-
-    private static LocalAgent startServer(LocalCluster cluster, Map<String, String> secrets) {
-        cluster.useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
-        LocalAgent server = cluster.start(SERVER, secrets);
-        // A client that comes before its tokens waits long for the next try.
-        LocalCluster.until(() -> "the clients' tokens:\n" + server.logTail(), () -> {
-            String tokens = server.get("/v1/acl/tokens").orElse("");
-            return tokens.contains("\"consul-agent\"") && tokens.contains("\"consul-default\"");
-        });
-        return server;
     }
 
     /// It joins by address, since Consul can't be told where the EC2 API is. Fargate has no instance metadata.

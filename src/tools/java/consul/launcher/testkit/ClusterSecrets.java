@@ -2,6 +2,7 @@ package consul.launcher.testkit;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -56,6 +57,19 @@ public final class ClusterSecrets {
                 "CONSUL_TLS_CA", Unchecked.read(directory.resolve("consul-agent-ca.pem")),
                 "CONSUL_TLS_CERT", Unchecked.read(directory.resolve("dc1-server-consul-0.pem")),
                 "CONSUL_TLS_KEY", Unchecked.read(directory.resolve("dc1-server-consul-0-key.pem")));
+    }
+
+    /// Starts a cluster's only server, and returns when clients can join. Agents are then asked with the management
+    /// token.
+    public static LocalAgent startServer(LocalCluster cluster, LocalAgent.Spec spec, Map<String, String> secrets) {
+        cluster.useToken(Objects.requireNonNull(secrets.get(MANAGEMENT)));
+        LocalAgent server = cluster.start(spec, secrets);
+        // A client that comes before its tokens waits long for the next try.
+        LocalCluster.until(() -> "the clients' tokens:\n" + server.logTail(), () -> {
+            String tokens = server.get("/v1/acl/tokens").orElse("");
+            return tokens.contains("\"consul-agent\"") && tokens.contains("\"consul-default\"");
+        });
+        return server;
     }
 
     private static String hexDigits() {
