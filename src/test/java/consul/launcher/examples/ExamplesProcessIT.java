@@ -228,7 +228,8 @@ final class ExamplesProcessIT {
     private void understood(JsonNode container) throws IOException {
         Map<String, String> environment = environment(container);
         for (String name : environment.keySet()) {
-            assertTrue(isKnown(name), "the launcher doesn't know " + name);
+            boolean isForTheCommand = container.get("command").toString().contains("$" + name);
+            assertTrue(isForTheCommand || isKnown(name), "the launcher doesn't know " + name);
         }
         for (JsonNode secret : container.get("secrets")) {
             assertTrue(isKnown(secret.asText()), "the launcher doesn't know " + secret);
