@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Three servers and two clients as tasks of the shipped services, with an application beside each client.
 final class EcsCluster implements AutoCloseable {
@@ -23,9 +24,20 @@ final class EcsCluster implements AutoCloseable {
 
     /// Returns when all tasks are healthy, and the applications find each other. Writes then go through the clients.
     void form() {
+        form(stage::launchClient);
+    }
+
+    /// As above, and the second client joins only by tag. Before Consul 1.22 it gets addresses too, since the launcher
+    /// leaves a secure client's first search to such a Consul, which can't be pointed at the EC2 mock.
+    void formWithClientByTag() {
+        boolean needsAddresses = stage.cluster().consul().isBefore(1, 22);
+        form(needsAddresses ? stage::launchClient : stage::launchClientByTag);
+    }
+
+    private void form(Supplier<LocalAgent> launchSecondClient) {
         stage.form(3);
         stage.servers().forEach(servers::adopt);
-        List<LocalAgent> agents = List.of(stage.launchClient(), stage.launchClient());
+        List<LocalAgent> agents = List.of(stage.launchClient(), launchSecondClient.get());
         agents.forEach(clients::adopt);
         agents.forEach(agent -> applications.add(new Application(agent)));
         lookups = Optional.of(new Lookups(applications));

@@ -20,12 +20,38 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
 
     void play(Scenario scenario) {
         switch (scenario) {
-            case ECS_OUTAGE -> outage();
+            case ECS_OUTAGE -> requireDnsDuring(this::outage);
             case ECS_DEPLOYMENT -> deployment();
             case ECS_BAD_DEPLOYMENT -> badDeployment();
-            case ECS_RESTORED -> restored();
+            case ECS_RESTORED -> requireDnsDuring(this::restored);
             default -> throw new IllegalStateException(scenario.label());
         }
+    }
+
+    /// Plays a loss in which no DNS lookup of a name in use may fail. A client's lookups count until ECS replaces its
+    /// task, so also while its launcher restarts Consul.
+    private void requireDnsDuring(Runnable loss) {
+        Instant began = Instant.now();
+        try {
+            loss.run();
+        } finally {
+            reportDnsAtRunningClients(began);
+        }
+    }
+
+    private void reportDnsAtRunningClients(Instant since) {
+        List<Lookups.Lookup> lookups = ecs.lookups().since(since).by(Protocol.DNS).lookups().stream()
+                .filter(lookup -> !ecs.clients().wasReplacedBefore(lookup.client(), lookup.began()))
+                .toList();
+        List<Lookups.Lookup> failed = lookups.stream()
+                .filter(lookup -> lookup.outcome() == Outcome.FAILED)
+                .toList();
+        if (!failed.isEmpty()) {
+            stage.note("the first failure: " + failed.getFirst());
+            stage.note("the last failure: " + failed.getLast());
+        }
+        stage.figure("DNS lookups at running clients", lookups.size());
+        stage.figure("failed DNS lookups at running clients", failed.size(), 0);
     }
 
     /// The templates only advise, so the outage lasts until a person applies the plan.
@@ -42,8 +68,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
 
         stage.letPass(ecs.servers().template().patience().multipliedBy(3));
         stage.figure("lookups until then", ecs.lookups().since(lost).before(noticed));
-        Tally outage = ecs.report("lookups afterwards", noticed);
-        stage.figure("failed DNS lookups", outage.by(Protocol.DNS).count(Outcome.FAILED), 0);
+        ecs.report("lookups afterwards", noticed);
         stage.figure(
                 "failed ones of new names beside blank replacements, of " + NEW_NAMES,
                 failedLookupsOfNewNames("blank"));

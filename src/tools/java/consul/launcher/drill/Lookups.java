@@ -35,7 +35,7 @@ final class Lookups implements AutoCloseable {
         WRONGLY_PASSING
     }
 
-    record Lookup(Instant began, Protocol protocol, Outcome outcome) {}
+    record Lookup(Instant began, LocalAgent.Spec client, Protocol protocol, Outcome outcome) {}
 
     private final List<Application> applications;
     private final Queue<Lookup> all = new ConcurrentLinkedQueue<>();
@@ -74,9 +74,13 @@ final class Lookups implements AutoCloseable {
     private List<Lookup> round(Application asking, Protocol protocol) {
         Application sought = applications.get((applications.indexOf(asking) + 1) % applications.size());
         Lookup steady = lookUp(asking.client(), protocol, sought.steady(), true);
-        boolean isJudged = sought.isKnownToFail();
+        boolean isKnownToFail = sought.isKnownToFail();
         Lookup failing = lookUp(asking.client(), protocol, sought.failing(), false);
-        return isJudged ? List.of(steady, failing) : List.of(steady);
+        if (!isKnownToFail && failing.outcome() == Outcome.WRONGLY_PASSING) {
+            // Until the service's failure is known, either answer is right.
+            return List.of(steady, new Lookup(failing.began(), failing.client(), protocol, Outcome.RIGHT));
+        }
+        return List.of(steady, failing);
     }
 
     /// Whether an agent's API finds a healthy instance of the service.
@@ -88,11 +92,11 @@ final class Lookups implements AutoCloseable {
         Instant began = Instant.now();
         try {
             if (finds(client, protocol, service) == isHealthy) {
-                return new Lookup(began, protocol, Outcome.RIGHT);
+                return new Lookup(began, client.spec(), protocol, Outcome.RIGHT);
             }
-            return new Lookup(began, protocol, isHealthy ? Outcome.MISSING : Outcome.WRONGLY_PASSING);
+            return new Lookup(began, client.spec(), protocol, isHealthy ? Outcome.MISSING : Outcome.WRONGLY_PASSING);
         } catch (IOException e) {
-            return new Lookup(began, protocol, Outcome.FAILED);
+            return new Lookup(began, client.spec(), protocol, Outcome.FAILED);
         }
     }
 

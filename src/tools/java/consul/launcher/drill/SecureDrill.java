@@ -123,7 +123,10 @@ final class SecureDrill {
 
     private void playUnderEcs(Scenario scenario) {
         try (EcsCluster ecs = new EcsCluster(stage)) {
-            ecs.form();
+            switch (scenario) {
+                case ECS_OUTAGE, ECS_RESTORED -> ecs.formWithClientByTag();
+                default -> ecs.form();
+            }
             switch (scenario) {
                 case SECURE_RUNNING -> secureRunningCluster(ecs);
                 case SECURE_ROTATION -> rotate(ecs);

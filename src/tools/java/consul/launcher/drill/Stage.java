@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,6 +72,7 @@ final class Stage implements AutoCloseable {
 
     private final Map<String, String> variables = new ConcurrentHashMap<>();
     private final Map<LocalAgent.Role, Map<String, String>> variablesOfRole = new ConcurrentHashMap<>();
+    private final Set<LocalAgent.Spec> joiningByTag = ConcurrentHashMap.newKeySet();
     private volatile String configuration = "";
     private volatile String serverConfiguration = "";
     private int nextClient = FIRST_CLIENT;
@@ -290,10 +292,23 @@ final class Stage implements AutoCloseable {
 
     /// Launches an instance without the servers' tag, and starts a client on it.
     LocalAgent launchClient() {
+        return start(launchClientInstance());
+    }
+
+    /// As above, for a client that is given no server's address. Consul's own search by tag can't reach the EC2 mock,
+    /// so the client depends on its launcher's search.
+    LocalAgent launchClientByTag() {
+        LocalAgent.Spec spec = launchClientInstance();
+        joiningByTag.add(spec);
+        note(spec.id() + " joins only by tag");
+        return start(spec);
+    }
+
+    private LocalAgent.Spec launchClientInstance() {
         int number = nextClient++;
         LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd000000000000" + number, address(number));
         cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=client");
-        return start(spec);
+        return spec;
     }
 
     /// Starts an agent with everything that the recovery needs.
@@ -325,8 +340,11 @@ final class Stage implements AutoCloseable {
 
     private LocalAgent start(LocalAgent.Spec spec, Map<String, String> ofTask, int first, int last) {
         String ofRole = spec.role() == LocalAgent.Role.SERVER ? serverConfiguration : "";
-        Map<String, String> all =
-                cluster.variables(configuration + ofRole + performance(), joinAddresses(spec, first, last));
+        String members = configuration + ofRole + performance();
+        Map<String, String> all = cluster.variables(members, joinAddresses(spec, first, last));
+        if (joiningByTag.contains(spec)) {
+            all.put("CONSUL_LOCAL_CONFIG", "{" + members.replaceFirst(", $", "") + "}");
+        }
         all.putAll(Map.of(
                 // Several agents run here.
                 "CONSUL_HTTP_ADDR", spec.address() + ":8500",

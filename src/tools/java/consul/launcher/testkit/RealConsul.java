@@ -4,6 +4,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A real Consul binary, asked by its own command line.
@@ -44,5 +45,15 @@ public record RealConsul(Path binary) {
 
     public String version() {
         return run("127.0.0.1", "version").stdout().lines().findFirst().orElse("Consul of an unknown version");
+    }
+
+    public boolean isBefore(int major, int minor) {
+        Matcher version = Pattern.compile("Consul v(\\d+)\\.(\\d+)").matcher(version());
+        if (!version.find()) {
+            throw new AssertionError(binary + " doesn't report its version");
+        }
+        int ownMajor = Integer.parseInt(version.group(1));
+        int ownMinor = Integer.parseInt(version.group(2));
+        return ownMajor < major || (ownMajor == major && ownMinor < minor);
     }
 }
