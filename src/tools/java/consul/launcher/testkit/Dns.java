@@ -7,17 +7,25 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/// A lookup at an agent's DNS port or at a resolver: one query for an A record by UDP, without a retry (RFC 1035,
+/// A lookup at an agent's DNS port or at a resolver: one query for A records by UDP, without a retry (RFC 1035,
 /// section 4.1).
 public final class Dns {
 
-    /// Id 1, recursion desired, one question.
-    private static final byte[] HEADER = {0, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0};
+    /// Id 1, recursion desired, one question, one additional record.
+    private static final byte[] HEADER = {0, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 1};
 
     /// The end of the name, type A, class IN.
     private static final byte[] TYPE_A = {0, 0, 1, 0, 1};
+
+    /// The OPT record of EDNS (RFC 6891), which allows a response of [#LARGEST_RESPONSE] bytes. Without it Consul
+    /// answers with three instances at most.
+    private static final byte[] EDNS = {0, 0, 41, 0x20, 0, 0, 0, 0, 0, 0, 0};
+
+    private static final int LARGEST_RESPONSE = 0x2000;
 
     /// The bytes of an answer's compressed name, type, class, lifetime and length.
     private static final int ANSWER_HEAD = 12;
@@ -33,30 +41,49 @@ public final class Dns {
     ///
     /// @throws IOException if the agent doesn't answer in time, or with an error
     public static Optional<String> resolve(String service, LocalAgent agent) throws IOException {
-        return resolve(
-                service,
-                new InetSocketAddress(InetAddress.ofLiteral(agent.spec().address()), 8600));
+        return resolve(service, portOf(agent));
     }
 
     /// As above, at any name server.
     public static Optional<String> resolve(String service, InetSocketAddress server) throws IOException {
-        ByteBuffer message = ByteBuffer.allocate(512).put(HEADER);
+        return resolveAll(service, server).stream().findFirst();
+    }
+
+    /// Where an agent answers DNS queries.
+    public static InetSocketAddress portOf(LocalAgent agent) {
+        return new InetSocketAddress(InetAddress.ofLiteral(agent.spec().address()), 8600);
+    }
+
+    /// All addresses of a service, in the order of the response.
+    ///
+    /// @throws IOException if the server doesn't answer in time, or with an error
+    public static List<String> resolveAll(String service, InetSocketAddress server) throws IOException {
+        ByteBuffer message = ByteBuffer.allocate(LARGEST_RESPONSE).put(HEADER);
         for (String label : (service + ".service.consul").split("\\.")) {
             message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
         message.put(TYPE_A);
+        int endOfQuestion = message.position();
+        message.put(EDNS);
         exchange(message.array(), message.position(), server);
         int code = message.get(RESPONSE_CODE_AT) & 0x0f;
         if (code != 0 && code != NO_SUCH_NAME) {
             throw new IOException("response code " + code);
         }
-        if (message.getShort(ANSWER_COUNT_AT) == 0) {
-            return Optional.empty();
+        message.position(endOfQuestion);
+        return readAddresses(message);
+    }
+
+    /// Reads the answers at the buffer's position. Each ends with its address.
+    private static List<String> readAddresses(ByteBuffer response) throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (int i = 0; i < response.getShort(ANSWER_COUNT_AT); i++) {
+            byte[] address = new byte[4];
+            response.position(response.position() + ANSWER_HEAD);
+            response.get(address);
+            addresses.add(InetAddress.getByAddress(address).getHostAddress());
         }
-        // The first answer follows the question, and ends with its address.
-        byte[] address = new byte[4];
-        message.get(message.position() + ANSWER_HEAD, address);
-        return Optional.of(InetAddress.getByAddress(address).getHostAddress());
+        return addresses;
     }
 
     /// The response takes the query's place in the buffer.
