@@ -148,10 +148,7 @@ final class ClientDeployment implements AutoCloseable {
         closers.push(beating::close);
         var checked = new Application(client);
         closers.push(checked::close);
-        Resolver resolver = Resolver.start(
-                launcher.resolveSibling("../../terraform/forward-dns.sh"),
-                other.spec().address(),
-                stage.cluster().share("resolver-" + other.spec().id()));
+        Resolver resolver = stage.startResolver(other);
         closers.push(resolver::close);
         // A handover misses a change of status in its last second, and a new check begins as critical.
         stage.until("the HTTP check to pass twice", checked::isSettled);
@@ -189,7 +186,8 @@ final class ClientDeployment implements AutoCloseable {
         return lookups.stream().mapToLong(probe -> probe.count(outcome)).sum();
     }
 
-    private static Duration longestAbsence(List<Probe<Boolean>> probes) {
+    /// The longest time for which one of these probes answered `false`.
+    static Duration longestAbsence(List<Probe<Boolean>> probes) {
         return longest(probes.stream()
                 .flatMap(probe -> probe.periodsOf(false).stream())
                 .toList());

@@ -37,6 +37,9 @@ final class EcsService implements AutoCloseable {
         /// Autopilot drops a server that is away for 15 s.
         static final Pace FAST = new Pace(5, Duration.ofSeconds(15), Duration.ofSeconds(24));
 
+        /// With the shortest gap every time, so that clusters can be compared.
+        static final Pace FASTEST = new Pace(5, Duration.ofSeconds(15), Duration.ofSeconds(15));
+
         /// The real clock, with the longest gap.
         static final Pace SLOWEST = new Pace(1, Duration.ofSeconds(60), Duration.ofSeconds(60));
     }

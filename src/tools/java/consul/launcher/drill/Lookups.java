@@ -103,11 +103,14 @@ final class Lookups implements AutoCloseable {
     private static boolean finds(LocalAgent client, Protocol protocol, String service) throws IOException {
         return switch (protocol) {
             case DNS -> Dns.resolve(service, client).isPresent();
-            case HTTP ->
-                client.get("/v1/health/service/" + service + "?passing", 200, TIMEOUT_MILLIS)
-                        .orElseThrow(() -> new IOException("no list"))
-                        .contains(service);
+            case HTTP -> passingInstances(client, service).contains(service);
         };
+    }
+
+    /// The healthy instances of a service, as the API's JSON.
+    static String passingInstances(LocalAgent client, String service) throws IOException {
+        return client.get("/v1/health/service/" + service + "?passing", 200, TIMEOUT_MILLIS)
+                .orElseThrow(() -> new IOException("no list"));
     }
 
     /// Those that began from this time on.

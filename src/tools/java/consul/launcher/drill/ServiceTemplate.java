@@ -90,6 +90,20 @@ record ServiceTemplate(
                 minimumHealthyPercent);
     }
 
+    /// The same times and rules for a task of the official script, which has none of the launcher's variables.
+    ServiceTemplate forScript(String scriptCheck) {
+        return new ServiceTemplate(
+                Map.of(),
+                scriptCheck,
+                interval,
+                timeout,
+                startPeriod,
+                retries,
+                stopTimeout,
+                restartAttemptPeriod,
+                minimumHealthyPercent);
+    }
+
     /// For how long the check of a task that was healthy may fail.
     Duration patience() {
         return interval.multipliedBy(retries);

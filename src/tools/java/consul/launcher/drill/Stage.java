@@ -13,6 +13,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Resolver;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Unchecked;
 import java.io.PrintStream;
@@ -47,11 +48,14 @@ final class Stage implements AutoCloseable {
     private static final int FIRST_CLIENT = 41;
     private static final int FIRST_OTHER = 51;
 
+    /// How many addresses of the run's subnet a stage has. That leaves room for two neighbours.
+    private static final int ADDRESSES = 80;
+
     private static final String GROUP = "servers";
     private static final String GROUP_WITHOUT_HOOKS = "plain-servers";
 
     /// Consul's own.
-    private static final int DEFAULT_RAFT_MULTIPLIER = 5;
+    static final int DEFAULT_RAFT_MULTIPLIER = 5;
 
     private final Run run;
     private final Scenario scenario;
@@ -59,11 +63,13 @@ final class Stage implements AutoCloseable {
     private final boolean replaces;
     private final boolean hooks;
     private final PrintStream out;
-    private final Instant start = Instant.now();
+    private final Instant start;
     private final Map<String, String> figures = new LinkedHashMap<>();
     private final List<LocalAgent> servers = new CopyOnWriteArrayList<>();
     private final Writes writes = new Writes(servers, this::note);
     private final String subnet;
+    private final int addressOffset;
+    private final List<Stage> neighbours = new CopyOnWriteArrayList<>();
     private final LocalCluster cluster;
     private final Optional<InstanceNetwork> network;
 
@@ -81,12 +87,25 @@ final class Stage implements AutoCloseable {
     private int next = FIRST;
     private int raftMultiplier;
 
-    /// While servers are started by the official script: the node name of each.
+    /// While agents are started by the official script: the node name of each.
     private Optional<Function<LocalAgent.Spec, String>> scriptNames = Optional.empty();
 
     /// @param directory is created, and gets the agents' data and logs
     /// @param out for the timeline
     Stage(Path launcher, RealConsul consul, Path directory, Run run, PrintStream out) {
+        this(launcher, consul, directory, run, out, Instant.now(), 0);
+    }
+
+    private Stage(
+            Path launcher,
+            RealConsul consul,
+            Path directory,
+            Run run,
+            PrintStream out,
+            Instant start,
+            int addressOffset) {
+        this.start = start;
+        this.addressOffset = addressOffset;
         this.run = run;
         this.scenario = run.scenario();
         this.defaults = run.defaults();
@@ -102,12 +121,22 @@ final class Stage implements AutoCloseable {
         cluster.ec2().command("group", "name=" + GROUP + (hooks ? ",launch=launch,termination=leave,timeout=60" : ""));
     }
 
+    /// Adds a stage for an independent cluster, with its own addresses and EC2 mock. It shares this stage's timeline,
+    /// and is closed with it.
+    Stage addNeighbour() {
+        int number = neighbours.size() + 1;
+        Path directory = cluster.share("neighbour-" + number);
+        var neighbour = new Stage(cluster.launcher(), cluster.consul(), directory, run, out, start, number * ADDRESSES);
+        neighbours.add(neighbour);
+        return neighbour;
+    }
+
     private List<String> addresses(int first, int last) {
         return IntStream.rangeClosed(first, last).mapToObj(this::address).toList();
     }
 
     String address(int number) {
-        return subnet + number;
+        return subnet + (addressOffset + number);
     }
 
     long seed() {
@@ -211,7 +240,7 @@ final class Stage implements AutoCloseable {
         until("writes", () -> writes.acknowledged() > 20);
     }
 
-    /// Starts servers by the official script from now on.
+    /// Starts agents by the official script from now on.
     void useScript(Function<LocalAgent.Spec, String> nodeName) {
         scriptNames = Optional.of(nodeName);
     }
@@ -311,6 +340,13 @@ final class Stage implements AutoCloseable {
         return spec;
     }
 
+    /// Starts the resolver of the launcher's revision on a client's instance. The caller closes it.
+    Resolver startResolver(LocalAgent client) {
+        Path script = cluster.launcher().resolveSibling("../../terraform/forward-dns.sh");
+        Path directory = cluster.share("resolver-" + client.spec().id());
+        return Resolver.start(script, client.spec().address(), directory);
+    }
+
     /// Starts an agent with everything that the recovery needs.
     LocalAgent start(LocalAgent.Spec spec) {
         return start(spec, Map.of());
@@ -364,8 +400,11 @@ final class Stage implements AutoCloseable {
             return cluster.start(spec, all);
         }
         String node = "-node=" + scriptNames.get().apply(spec);
-        return cluster.start(
-                Entrypoint.SCRIPT, spec, all, List.of("-server", "-bootstrap-expect=" + scenario.servers(), node));
+        List<String> flags = switch (spec.role()) {
+            case SERVER -> List.of("-server", "-bootstrap-expect=" + scenario.servers(), node);
+            case CLIENT -> List.of(node);
+        };
+        return cluster.start(Entrypoint.SCRIPT, spec, all, flags);
     }
 
     /// What stands for Consul's own search by tag. In a network an address without a running instance costs a timeout,
@@ -657,6 +696,7 @@ final class Stage implements AutoCloseable {
             cluster.close();
         } finally {
             network.ifPresent(InstanceNetwork::close);
+            neighbours.forEach(Stage::close);
         }
     }
 }

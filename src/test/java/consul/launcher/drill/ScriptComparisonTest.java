@@ -1,0 +1,43 @@
+package consul.launcher.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import consul.launcher.drill.Answers.Verdict;
+import consul.launcher.drill.Caller.Route;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// How the scenario `ecs-versus-script` judges and counts answers.
+final class ScriptComparisonTest {
+
+    private static final KnownService SERVICE = new KnownService("web", List.of("a", "b"));
+
+    @ParameterizedTest
+    @CsvSource({"a b, WHOLE", "b a, WHOLE", "a, SHORT", "a a, SHORT", "a c, FAILED", "a b c, FAILED"})
+    void comparesTheWholeSetOfInstances(String answer, Verdict verdict) {
+        assertEquals(verdict, SERVICE.judge(List.of(answer.split(" "))));
+    }
+
+    @Test
+    void tellsAnEmptyAnswerFromAShortOne() {
+        assertEquals(Verdict.EMPTY, SERVICE.judge(List.of()));
+    }
+
+    @Test
+    void leavesTheResolverOutOfTheComparison() {
+        var answers = new Answers();
+        for (Route route : Route.values()) {
+            answers.add(route, Verdict.FAILED);
+        }
+
+        assertEquals(2, answers.countAtClients(Verdict.FAILED));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "10, 10, 10", "10, 13, 16", "13, 10, 16"})
+    void allowsWhatTwoRunsOfTheScriptDifferBy(long first, long second, long allowed) {
+        assertEquals(allowed, ScriptComparison.allowedFailures(first, second));
+    }
+}

@@ -1,0 +1,97 @@
+package consul.launcher.drill;
+
+import consul.launcher.drill.Answers.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/// Compares the lookups of a cluster of the templates with those of two clusters of the official script. All three run
+/// side by side and go through each phase together, so they get the same lookups under the same load of the machine.
+record ScriptComparison(
+        Stage stage, ComparedCluster templates, ComparedCluster firstScript, ComparedCluster secondScript) {
+
+    private static final Duration QUIET_TIME = Duration.ofSeconds(15);
+
+    static void play(Stage stage) {
+        try (var templates = ComparedCluster.ofTemplates(stage);
+                var firstScript = ComparedCluster.ofScript("first script", stage.addNeighbour());
+                var secondScript = ComparedCluster.ofScript("second script", stage.addNeighbour())) {
+            var comparison = new ScriptComparison(stage, templates, firstScript, secondScript);
+            comparison.start();
+            comparison.quietTime();
+            comparison.deployServers();
+            comparison.deployClients();
+        }
+    }
+
+    private void start() {
+        inAllClusters(ComparedCluster::start);
+        templates.startResolvers();
+        inAllClusters(ComparedCluster::awaitWholeAnswers);
+    }
+
+    private void quietTime() {
+        String phase = "quiet time";
+        var load = new LookupLoad(clusters());
+        stage.note("bursts of DNS lookups");
+        load.sendBursts();
+        load.sendDuring(() -> stage.letPass(QUIET_TIME));
+        compareFailures(phase, load);
+        requireWholeAnswers(phase, load);
+    }
+
+    private void deployServers() {
+        String phase = "servers' deployment";
+        var load = new LookupLoad(clusters());
+        load.sendDuring(() -> inAllClusters(ComparedCluster::deployServers));
+        compareFailures(phase, load);
+        requireWholeAnswers(phase, load);
+    }
+
+    /// Short and empty answers are allowed here, since Consul drops a client's services while that client is away.
+    private void deployClients() {
+        var load = new LookupLoad(clusters());
+        load.sendDuring(() -> inAllClusters(ComparedCluster::deployClients));
+        compareFailures("clients' deployment", load);
+        for (ComparedCluster cluster : clusters()) {
+            stage.figure("longest time without an API, " + cluster.name(), cluster.longestTimeWithoutApi());
+        }
+    }
+
+    private void compareFailures(String phase, LookupLoad load) {
+        for (ComparedCluster cluster : clusters()) {
+            stage.figure(phase + ", " + cluster.name(), load.answersOf(cluster));
+        }
+        long own = load.answersOf(templates).countAtClients(Verdict.FAILED);
+        long first = load.answersOf(firstScript).countAtClients(Verdict.FAILED);
+        long second = load.answersOf(secondScript).countAtClients(Verdict.FAILED);
+        stage.figure(phase + ", failed lookups", own, allowedFailures(first, second));
+    }
+
+    /// The failures of the script's worse run, plus what its two runs differ by.
+    static long allowedFailures(long first, long second) {
+        return Math.max(first, second) + Math.abs(first - second);
+    }
+
+    private void requireWholeAnswers(String phase, LookupLoad load) {
+        Answers answers = load.answersOf(templates);
+        long incomplete = answers.countAtClients(Verdict.SHORT) + answers.countAtClients(Verdict.EMPTY);
+        stage.figure(phase + ", short or empty answers", incomplete, 0);
+    }
+
+    /// Takes a step in all clusters at once, and returns when the last has finished it.
+    private void inAllClusters(Consumer<ComparedCluster> step) {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<Void>> steps = clusters().stream()
+                    .map(cluster -> CompletableFuture.runAsync(() -> step.accept(cluster), threads))
+                    .toList();
+            steps.forEach(CompletableFuture::join);
+        }
+    }
+
+    private List<ComparedCluster> clusters() {
+        return List.of(templates, firstScript, secondScript);
+    }
+}
