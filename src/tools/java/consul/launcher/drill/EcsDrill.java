@@ -66,16 +66,24 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         stage.figure("failed DNS lookups of new names", failedLookupsOfNewNames("alone"), 0);
         dead.forEach(_ -> ecs.servers().adopt(stage.launch()));
 
-        stage.letPass(ecs.servers().template().patience().multipliedBy(3));
+        waitBesideBlankServers();
         stage.figure("lookups until then", ecs.lookups().since(lost).before(noticed));
         ecs.report("lookups afterwards", noticed);
-        stage.figure(
-                "failed ones of new names beside blank replacements, of " + NEW_NAMES,
-                failedLookupsOfNewNames("blank"));
         stage.figure("replaced tasks with data or lookups", replacedBeside(survivor), 0);
 
         restartSurvivor(survivor);
         recoverByHand(stage.cluster().agent(survivor.spec().id()));
+    }
+
+    /// Lasts three times as long as ECS tolerates a failing health check, however many lookups of new names time out.
+    private void waitBesideBlankServers() {
+        Duration patience = ecs.servers().template().patience();
+        Instant end = Instant.now().plus(patience.multipliedBy(3));
+        stage.letPass(patience);
+        stage.figure(
+                "failed ones of new names beside blank replacements, of " + NEW_NAMES,
+                failedLookupsOfNewNames("blank"));
+        stage.letPass(Duration.between(Instant.now(), end));
     }
 
     private void awaitGossip(List<LocalAgent> dead) {
