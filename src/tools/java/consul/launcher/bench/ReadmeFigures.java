@@ -10,12 +10,17 @@ public final class ReadmeFigures {
     private static final Pattern PLACE =
             Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
 
+    // The columns of the comparison with the script, counted from the one behind a figure's name.
+    private static final int SCRIPT = 0;
+    private static final int TEMPLATES = 2;
+
     private ReadmeFigures() {}
 
     /// The README with the figures of these two pages.
     public static String update(String readme, String benchmarks, String availability) {
         String restart = "`rolling-restart` .*longest time without a write";
-        String clients = from(availability, "| `ecs-clients`");
+        String servers = from(availability, "| the servers are deployed");
+        String clients = from(availability, "| the clients are deployed");
         String standby = from(availability, "| `ecs-standby`");
         String throughClient = "[^|]*\\|[^|]*\\|[^|]*\\| ";
         String table = String.format(
@@ -26,8 +31,9 @@ public final class ReadmeFigures {
                 | event | what applications see | the script, Consul's defaults | consul-launcher |
                 |---|---|---|---|
                 | the servers are deployed | no write for | %.1f s | %.1f s |
-                | the clients are deployed | failed DNS lookups | not measured | %s |
-                | | no API on an instance for | not measured | %s, with a standby client %s |
+                | | failed lookups | DNS %s, HTTP %s | DNS %s, HTTP %s |
+                | the clients are deployed | failed DNS lookups | %s | %s, with the resolver %s |
+                | | no API on an instance for | %s | %s, with a standby client %s |
                 | the leader dies without warning | no write for | %.1f s | %.1f s |
                 | two of three servers are lost | no write for | until you act | %.0f s |
                 | | failed lookups, once gossip has noticed | not measured | %s |
@@ -36,8 +42,15 @@ public final class ReadmeFigures {
                 """,
                 figure(benchmarks, restart + ", with the script: "),
                 figure(benchmarks, restart + ": "),
-                cell(clients, "failed lookups"),
-                cell(clients, "no API on the replaced instance"),
+                cell(servers, "failed DNS lookups", SCRIPT),
+                cell(servers, "failed HTTP lookups", SCRIPT),
+                cell(servers, "failed DNS lookups", TEMPLATES),
+                cell(servers, "failed HTTP lookups", TEMPLATES),
+                cell(clients, "failed DNS lookups", SCRIPT),
+                cell(clients, "failed DNS lookups", TEMPLATES),
+                cell(clients, "failed lookups at [the resolver](dns.md)", TEMPLATES),
+                cell(clients, "no API on an instance, longest", SCRIPT),
+                cell(clients, "no API on an instance, longest", TEMPLATES),
                 cell(standby, "no API, longest handover"),
                 figure(availability, "\\| 5, Consul's default" + throughClient),
                 figure(availability, "\\| 1, the templates'" + throughClient),
@@ -53,7 +66,14 @@ public final class ReadmeFigures {
 
     /// The cell behind the first one with this text.
     private static String cell(String page, String before) {
-        return find(page, Pattern.quote("| " + before + " | ") + "([^|]*) \\|").group(1);
+        return cell(page, before, 0);
+    }
+
+    /// As above, so many columns further right.
+    private static String cell(String page, String before, int column) {
+        String restOfRow =
+                find(page, Pattern.quote("| " + before + " | ") + "(.*)").group(1);
+        return restOfRow.split("\\|", -1)[column].strip();
     }
 
     /// The number behind the first match of a regular expression.
