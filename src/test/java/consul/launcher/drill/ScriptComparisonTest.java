@@ -26,13 +26,13 @@ final class ScriptComparisonTest {
     }
 
     @Test
-    void leavesTheResolverOutOfTheComparison() {
+    void countsOnlyOneRouteOfDns() {
         var answers = new Answers();
         for (Route route : Route.values()) {
             answers.add(route, Verdict.FAILED);
         }
 
-        assertEquals(2, answers.countAtClients(Verdict.FAILED));
+        assertEquals(2, answers.countWithHttp(Route.DNS, Verdict.FAILED));
     }
 
     @ParameterizedTest

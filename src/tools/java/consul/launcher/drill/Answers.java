@@ -29,9 +29,9 @@ final class Answers {
         all.add(new Answer(route, verdict));
     }
 
-    /// Counts the answers of the clients themselves. The resolver's are left out, since the script has none.
-    long countAtClients(Verdict verdict) {
-        return count(Route.DNS, verdict) + count(Route.HTTP, verdict);
+    /// Counts the answers by HTTP, and those by one of the two routes of DNS.
+    long countWithHttp(Route dns, Verdict verdict) {
+        return count(dns, verdict) + count(Route.HTTP, verdict);
     }
 
     private long count(Route route, Verdict verdict) {

@@ -23,7 +23,15 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
             case ECS_OUTAGE -> requireDnsDuring(this::outage);
             case ECS_DEPLOYMENT -> deployment();
             case ECS_BAD_DEPLOYMENT -> badDeployment();
-            case ECS_RESTORED -> requireDnsDuring(this::restored);
+            case ECS_RESTORED -> {
+                if (stage.cluster().consul().isBefore(1, 10)) {
+                    stage.figure(
+                            "DNS at running clients", "not checked, since clients without streaming are restarted");
+                    restored();
+                } else {
+                    requireDnsDuring(this::restored);
+                }
+            }
             default -> throw new IllegalStateException(scenario.label());
         }
     }
@@ -35,11 +43,11 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         try {
             loss.run();
         } finally {
-            reportDnsAtRunningClients(began);
+            stage.figure("failed DNS lookups at running clients", failedDnsAtRunningClients(began), 0);
         }
     }
 
-    private void reportDnsAtRunningClients(Instant since) {
+    private long failedDnsAtRunningClients(Instant since) {
         List<Lookups.Lookup> lookups = ecs.lookups().since(since).by(Protocol.DNS).lookups().stream()
                 .filter(lookup -> !ecs.clients().wasReplacedBefore(lookup.client(), lookup.began()))
                 .toList();
@@ -51,7 +59,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
             stage.note("the last failure: " + failed.getLast());
         }
         stage.figure("DNS lookups at running clients", lookups.size());
-        stage.figure("failed DNS lookups at running clients", failed.size(), 0);
+        return failed.size();
     }
 
     /// The templates only advise, so the outage lasts until a person applies the plan.

@@ -1,7 +1,9 @@
 package consul.launcher.drill;
 
 import consul.launcher.drill.Answers.Verdict;
+import consul.launcher.drill.Caller.Route;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -13,6 +15,9 @@ record ScriptComparison(
         Stage stage, ComparedCluster templates, ComparedCluster firstScript, ComparedCluster secondScript) {
 
     private static final Duration QUIET_TIME = Duration.ofSeconds(15);
+
+    /// By how much the launcher's own start may lengthen the time between two tasks of a client.
+    private static final Duration LONGEST_START = Duration.ofSeconds(2);
 
     static void play(Stage stage) {
         try (var templates = ComparedCluster.ofTemplates(stage);
@@ -38,7 +43,7 @@ record ScriptComparison(
         stage.note("bursts of DNS lookups");
         load.sendBursts();
         load.sendDuring(() -> stage.letPass(QUIET_TIME));
-        compareFailures(phase, load);
+        compareFailures(phase, load, Route.DNS);
         requireWholeAnswers(phase, load);
     }
 
@@ -46,27 +51,37 @@ record ScriptComparison(
         String phase = "servers' deployment";
         var load = new LookupLoad(clusters());
         load.sendDuring(() -> inAllClusters(ComparedCluster::deployServers));
-        compareFailures(phase, load);
+        compareFailures(phase, load, Route.DNS);
         requireWholeAnswers(phase, load);
     }
 
     /// Short and empty answers are allowed here, since Consul drops a client's services while that client is away.
+    /// The templates' DNS is counted at the resolver, which their applications ask.
     private void deployClients() {
         var load = new LookupLoad(clusters());
         load.sendDuring(() -> inAllClusters(ComparedCluster::deployClients));
-        compareFailures("clients' deployment", load);
-        for (ComparedCluster cluster : clusters()) {
-            stage.figure("longest time without an API, " + cluster.name(), cluster.longestTimeWithoutApi());
-        }
+        compareFailures("clients' deployment", load, Route.RESOLVER);
+        compareTimesWithoutApi();
     }
 
-    private void compareFailures(String phase, LookupLoad load) {
+    private void compareTimesWithoutApi() {
+        String figure = "longest time without an API, ";
+        Duration first = firstScript.longestTimeWithoutApi();
+        Duration second = secondScript.longestTimeWithoutApi();
+        Duration allowed = Collections.max(List.of(first, second)).plus(LONGEST_START);
+        stage.figure(figure + templates.name(), templates.longestTimeWithoutApi(), allowed);
+        stage.figure(figure + firstScript.name(), first);
+        stage.figure(figure + secondScript.name(), second);
+    }
+
+    /// @param dns where the DNS lookups of the templates' cluster are counted
+    private void compareFailures(String phase, LookupLoad load, Route dns) {
         for (ComparedCluster cluster : clusters()) {
             stage.figure(phase + ", " + cluster.name(), load.answersOf(cluster));
         }
-        long own = load.answersOf(templates).countAtClients(Verdict.FAILED);
-        long first = load.answersOf(firstScript).countAtClients(Verdict.FAILED);
-        long second = load.answersOf(secondScript).countAtClients(Verdict.FAILED);
+        long own = load.answersOf(templates).countWithHttp(dns, Verdict.FAILED);
+        long first = load.answersOf(firstScript).countWithHttp(Route.DNS, Verdict.FAILED);
+        long second = load.answersOf(secondScript).countWithHttp(Route.DNS, Verdict.FAILED);
         stage.figure(phase + ", failed lookups", own, allowedFailures(first, second));
     }
 
@@ -77,7 +92,8 @@ record ScriptComparison(
 
     private void requireWholeAnswers(String phase, LookupLoad load) {
         Answers answers = load.answersOf(templates);
-        long incomplete = answers.countAtClients(Verdict.SHORT) + answers.countAtClients(Verdict.EMPTY);
+        long incomplete =
+                answers.countWithHttp(Route.DNS, Verdict.SHORT) + answers.countWithHttp(Route.DNS, Verdict.EMPTY);
         stage.figure(phase + ", short or empty answers", incomplete, 0);
     }
 
