@@ -9,9 +9,12 @@ import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +65,26 @@ final class SharedVolumeProcessIT extends WithScenario {
                 assertEquals("a b", argv.getLast());
             }
         }
+    }
+
+    @Test
+    void asksConsulForItsVersionOnceInAStartAndItsTakeover(@TempDir Path directory) throws IOException {
+        Path calls = directory.resolve("calls");
+        Path consul = Files.writeString(
+                directory.resolve("consul"), "#!/bin/sh\necho $1 >>" + calls + "\necho Consul v1.21.0\n");
+        Files.setPosixFilePermissions(consul, PosixFilePermissions.fromString("rwxr-xr-x"));
+        next.withProgram("consul", consul).with("CONSUL_DISABLE_PERM_MGMT", "");
+        next.with("CONSUL_ACL_POLICY", "deny")
+                .with("CONSUL_ACL_AGENT_TOKEN", UUID.randomUUID().toString());
+        next.with("CONSUL_STALE_LOOKUPS", "true").with("CONSUL_RECONNECT_TIMEOUT", "15m");
+        try (SignalledAgent old = oldTask();
+                Running task = next.start("agent")) {
+            awaitWaiting(task);
+            old.ends();
+            task.await().exits(0);
+        }
+
+        assertEquals(List.of("version", "agent"), Files.readAllLines(calls));
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class Main {
         Path document = Path.of(args[2], "docs", "benchmarks.md");
         for (String part : parts) {
             String text = switch (part) {
-                case "start" -> new Starts(launcher, directory).measure(rounds);
+                case "start" -> new Starts(launcher, consul, directory).measure(rounds);
                 case "memory" -> Memory.measure(launcher, consul, directory, idle);
                 case "limits" -> Limits.measure("consul-launcher-bench");
                 case "scale" -> new Scale(launcher, directory).measure();

@@ -1,9 +1,13 @@
 package consul.launcher.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.AwsIsolation;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.RealConsul;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -35,6 +39,12 @@ final class Starts {
             set -- agent -node="$id" -advertise="$ip" -server -bootstrap-expect=3
             """;
 
+    private static final String STAND_IN = """
+            #!/bin/sh
+            [ "$1" = agent ] || exec "${BENCH_CONSUL:-true}" "$@"
+            echo started >"$BENCH_STARTED"
+            """;
+
     /// A way of starting Consul.
     private record Way(String name, List<String> command, Map<String, String> variables) {}
 
@@ -43,13 +53,13 @@ final class Starts {
     private final Ec2Mock ec2 = Ec2Mock.start(Options.loopback("id=i-0123456789abcdef0,address=" + ADDRESS));
     private final List<Way> ways;
 
-    Starts(Path launcher, Path directory) throws IOException {
+    Starts(Path launcher, RealConsul real, Path directory) throws IOException {
         this.directory = directory;
         // A pipe: the stand-in writes to it.
         started = directory.resolve("started");
         Command.of("mkfifo", started).run().exits(0);
         Path consul = Files.createDirectories(directory.resolve("bin")).resolve("consul");
-        Files.writeString(consul, "#!/bin/sh\n[ \"$1\" = agent ] || exit 0\necho started >\"$BENCH_STARTED\"\n");
+        Files.writeString(consul, STAND_IN);
         Files.setPosixFilePermissions(consul, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path script = Files.writeString(
                 directory.resolve("script"),
@@ -64,7 +74,37 @@ final class Starts {
                 new Way(
                         "launcher in an ECS task, whose metadata it asks too",
                         run,
-                        Map.of("ECS_CONTAINER_METADATA_URI_V4", ec2.endpoint(ADDRESS) + "/ecs/bench")));
+                        Map.of("ECS_CONTAINER_METADATA_URI_V4", ec2.endpoint(ADDRESS) + "/ecs/bench")),
+                new Way(
+                        "a client of the templates (ACLs, TLS, gossip key; joins by address), with a real `consul version`",
+                        run,
+                        clientOfTemplates(real)));
+    }
+
+    private Map<String, String> clientOfTemplates(RealConsul real) throws IOException {
+        Path home = Files.createTempDirectory(directory, "client");
+        real.command("tls", "ca", "create").in(home).run().exits(0);
+        Map<String, String> variables = new TreeMap<>(ClusterSecrets.tokens());
+        variables.remove(ClusterSecrets.MANAGEMENT);
+        variables.putAll(Map.of("CONSUL_SERVER", "", "BOOTSTRAP_EXPECT", ""));
+        variables.putAll(Map.of("CONSUL_DATA_DIR", home.toString(), "CONSUL_CONFIG_DIR", home.toString()));
+        variables.put("BENCH_CONSUL", real.binary().toString());
+        variables.put("ECS_CONTAINER_METADATA_URI_V4", ec2.endpoint(ADDRESS) + "/ecs/bench");
+        variables.put("AWS_REGION", "eu-central-1");
+        variables.put("CONSUL_ACL_POLICY", "deny");
+        variables.put(
+                "CONSUL_ENCRYPT", real.command("keygen").run().exits(0).stdout().strip());
+        variables.put("CONSUL_TLS_CA", Files.readString(home.resolve("consul-agent-ca.pem")));
+        JsonNode task = new ObjectMapper()
+                .readTree(Path.of("docs/examples/client-task.json").toFile());
+        for (JsonNode variable : task.requiredAt("/containerDefinitions/0/environment")) {
+            variables.put(
+                    variable.required("name").asText(),
+                    variable.required("value").asText());
+        }
+        // Behind the proxy of AwsIsolation the launcher would search by the tag itself.
+        variables.putAll(Map.of("TAG_KEY", "", "TAG_VALUE", "", "CONSUL_RETRY_JOIN", "127.0.0.2"));
+        return variables;
     }
 
     String measure(int rounds) {

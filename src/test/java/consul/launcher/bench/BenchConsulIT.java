@@ -3,6 +3,7 @@ package consul.launcher.bench;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class BenchProcessIT {
+final class BenchConsulIT {
 
     /// Gets the figures in the place of the checkout.
     @TempDir
@@ -20,7 +21,7 @@ final class BenchProcessIT {
 
     private Running.Finished bench(String... arguments) {
         Path launcher = Command.LAUNCHER.resolve("consul-launcher");
-        return Command.java(Main.class, launcher, "consul", root, root, arguments)
+        return Command.java(Main.class, launcher, RealConsul.find().binary(), root, root, arguments)
                 .run(Duration.ofMinutes(5));
     }
 
@@ -43,5 +44,6 @@ final class BenchProcessIT {
         String table = bench("metadata", "--rounds", "1").exits(0).stdout();
 
         assertTrue(table.contains("| after 50 ms |"), table);
+        assertTrue(table.contains("with a real `consul version` |"), table);
     }
 }
