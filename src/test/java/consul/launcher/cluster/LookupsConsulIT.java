@@ -56,13 +56,13 @@ final class LookupsConsulIT extends WithTaggedServers {
         follower.stop();
         // The leader's pause between two tries to replicate has grown to seconds by then.
         LocalCluster.until(leader::logTail, () -> leader.log().split("failed to appendEntries").length > 11);
-        int logged = leader.log().length();
+        int logged = follower.log().length();
         LocalAgent restarted = cluster.start(follower.spec(), variables);
 
         Set<Integer> sizes = new TreeSet<>();
         LocalCluster.until(restarted::logTail, () -> {
             restarted.get(WEB).map(LookupsConsulIT::instancesIn).ifPresent(sizes::add);
-            return !sizes.isEmpty() && leader.log().substring(logged).contains("pipelining replication");
+            return !sizes.isEmpty() && restarted.log().substring(logged).contains("launcher: ready");
         });
         assertEquals(Set.of(INSTANCES), sizes);
     }
