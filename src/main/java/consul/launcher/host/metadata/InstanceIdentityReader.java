@@ -107,12 +107,12 @@ final class InstanceIdentityReader {
         return !document.path("privateIp").asText().isEmpty();
     }
 
-    private static Optional<Sourced<String>> field(JsonNode document, String key, Predicate<String> format) {
+    private Optional<Sourced<String>> field(JsonNode document, String key, Predicate<String> format) {
         String text = document.path(key).asText();
         if (!format.test(text)) {
             return Optional.empty();
         }
-        return Optional.of(new Sourced<>(text, Origin.metadata("EC2 instance-identity document " + key)));
+        return Optional.of(new Sourced<>(text, origin("instance-identity document " + key)));
     }
 
     private Sourced<String> readIpv4OrIpv6() throws IdentityException {
@@ -135,7 +135,11 @@ final class InstanceIdentityReader {
         if (!response.isOk()) {
             throw failed(response);
         }
-        return new Sourced<>(response.body(), Origin.metadata("EC2 " + name));
+        return new Sourced<>(response.body(), origin(name));
+    }
+
+    private Origin origin(String name) {
+        return Origin.metadata("EC2 " + name + (client.usesVersion1() ? ", by IMDSv1" : ""));
     }
 
     private IdentityException failed(MetadataResponse response) {

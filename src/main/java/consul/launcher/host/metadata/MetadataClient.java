@@ -22,7 +22,7 @@ import okhttp3.Request;
 /// uses a proxy, since the service would answer with the proxy's identity. Not thread-safe.
 ///
 /// EC2 is asked with IMDSv2: the client first requests a session token, and then sends it with each read. IMDSv1 has no
-/// token, and is used only if the token's path doesn't exist or is forbidden.
+/// token, and is used only if the token's path doesn't exist or is forbidden, or if the token doesn't arrive.
 /// <https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/configuring-instance-metadata-service.html>
 final class MetadataClient {
 
@@ -134,27 +134,55 @@ final class MetadataClient {
         return response;
     }
 
+    /// Whether EC2 is read without a session token.
+    boolean usesVersion1() {
+        return session.filter(Map::isEmpty).isPresent();
+    }
+
     private MetadataResponse readEc2(String path) {
-        String endpoint = settings.ec2Endpoint().value();
-        if (session.isEmpty()) {
-            MetadataResponse token =
-                    exchange(Http.request("PUT", endpoint + TOKEN_PATH, Map.of(TOKEN_TTL, TTL_SECONDS), ""), MAX_BYTES);
-            if (token.isOk() && !MetadataFormats.isToken(token.body())) {
-                return reject(token, "a session token");
-            }
-            if (token.isOk()) {
-                session = Optional.of(Map.of(TOKEN, token.body()));
-            } else if (NO_VERSION_2.contains(token.status()) && !settings.v1Disabled()) {
+        if (session.isPresent()) {
+            return exchange(get(path, session.get()), MAX_BYTES);
+        }
+        Request put =
+                Http.request("PUT", settings.ec2Endpoint().value() + TOKEN_PATH, Map.of(TOKEN_TTL, TTL_SECONDS), "");
+        MetadataResponse first = send(put, MAX_BYTES);
+        if (first.isSilent() && !settings.v1Disabled()) {
+            // An instance's hop limit drops only the token.
+            Request plain = get(path, Map.of());
+            MetadataResponse response = send(plain, MAX_BYTES);
+            if (!response.isUnanswered() && response.status() != 401) {
                 session = Optional.of(Map.of());
-            } else {
-                return token;
+                return retry(plain, response, MAX_BYTES);
             }
         }
-        return exchange(Http.request("GET", endpoint + path, session.orElseThrow(), ""), MAX_BYTES);
+        return readWithToken(path, retry(put, first, MAX_BYTES));
+    }
+
+    private MetadataResponse readWithToken(String path, MetadataResponse token) {
+        if (token.isOk() && !MetadataFormats.isToken(token.body())) {
+            return reject(token, "a session token");
+        }
+        if (token.isOk()) {
+            session = Optional.of(Map.of(TOKEN, token.body()));
+        } else if (NO_VERSION_2.contains(token.status()) && !settings.v1Disabled()) {
+            session = Optional.of(Map.of());
+        } else {
+            return token;
+        }
+        return exchange(get(path, session.orElseThrow()), MAX_BYTES);
+    }
+
+    private Request get(String path, Map<String, String> headers) {
+        return Http.request("GET", settings.ec2Endpoint().value() + path, headers, "");
     }
 
     private MetadataResponse exchange(Request request, int maxBytes) {
-        MetadataResponse response = send(request, maxBytes);
+        return retry(request, send(request, maxBytes), maxBytes);
+    }
+
+    /// Makes the attempts after the first, if that has failed.
+    private MetadataResponse retry(Request request, MetadataResponse first, int maxBytes) {
+        MetadataResponse response = first;
         for (int attempt = 1; isTriedAgain(response, attempt); attempt++) {
             boolean waited = pause(response, attempt);
             if (!waited) {

@@ -27,6 +27,11 @@ record MetadataResponse(String request, int status, String body, Optional<HttpEx
         return status == 0;
     }
 
+    /// Whether the connection was accepted, but nothing came back in time.
+    boolean isSilent() {
+        return isUnanswered() && failure.filter(it -> it.kind() == Kind.SILENT).isPresent();
+    }
+
     /// Whether the status says that the service is overloaded or broken.
     boolean isServerError() {
         return status == 429 || status >= 500;

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -383,13 +384,39 @@ final class Ec2IdentityTest {
     }
 
     @Test
-    void namesTheHopLimitIfTheTokenNeverComes() {
+    void readsByVersion1AndSaysSoIfTheTokenNeverComes() {
+        ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
+        ec2.answers(404, "").answers(200, MetadataMock.INSTANCE).answers(200, "10.0.1.23");
+
+        Identity identity = found(find(Set.of(NODE_NAME, ADDRESS), "AWS_METADATA_SERVICE_TIMEOUT", "2"));
+
+        assertEquals(
+                Origin.metadata("EC2 instance-id, by IMDSv1"),
+                identity.nodeName().orElseThrow().origin());
+        assertEquals(1, Collections.frequency(ec2.requests(), TOKEN));
+    }
+
+    @Test
+    void namesTheHopLimitIfTheTokenNeverComesAndTheInstanceRequiresIt() {
+        ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
+        ec2.answers(401, "");
+
+        NotFound notFound = notFound(
+                find(Set.of(NODE_NAME), "AWS_METADATA_SERVICE_TIMEOUT", "1", "AWS_METADATA_SERVICE_NUM_ATTEMPTS", "1"));
+
+        assertFirstRemedy("--http-put-response-hop-limit 2", notFound);
+    }
+
+    @Test
+    void namesTheHopLimitIfTheTokenNeverComesAndVersion1IsDisabled() {
         ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
 
         NotFound notFound = notFound(find(
                 Set.of(NODE_NAME, ADDRESS),
                 "AWS_METADATA_SERVICE_TIMEOUT",
                 "0.5",
+                "AWS_EC2_METADATA_V1_DISABLED",
+                "true",
                 "AWS_METADATA_SERVICE_NUM_ATTEMPTS",
                 "1"));
 

@@ -248,6 +248,7 @@ final class EcsIdentityTest {
     void namesEveryWayOutIfTheTokenNeverComes(String mode, int remedies) {
         ecs.answers(200, task("EC2", mode));
         ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
+        ec2.answers(401, "");
 
         NotFound notFound = notFound(find(
                 Set.of(NODE_NAME, ADDRESS),
@@ -260,7 +261,7 @@ final class EcsIdentityTest {
                 List.of(
                         "GET " + ecs.url() + "/v4/0/task came back: 200",
                         "PUT " + ec2.url() + "/latest/api/token came back: connected, but no answer within 500 ms"),
-                notFound.attempts());
+                notFound.attempts().subList(0, 2));
         assertEquals(remedies, notFound.remedies().size(), notFound.remedies()::toString);
         assertRemedy("--http-put-response-hop-limit 2", notFound);
         if (mode.equals("awsvpc")) {

@@ -141,11 +141,15 @@ final class TerminationNoticesTest {
     }
 
     @Test
-    void asksOnlyOnceWhereNothingAnswers() {
+    void asksOnlyOnceByEachVersionWhereNothingAnswers() {
+        ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
         ec2.answers(new MockResponse.Builder().onResponseStart(SocketEffect.Stall.INSTANCE));
         TerminationNotices impatient = notices(ec2.url(), "AWS_METADATA_SERVICE_TIMEOUT", "0.5");
+        String silence = " came back: connected, but no answer within 500 ms";
         assertEquals(
-                List.of("PUT " + ec2.url() + "/latest/api/token came back: connected, but no answer within 500 ms"),
+                List.of(
+                        "PUT " + ec2.url() + "/latest/api/token" + silence,
+                        "GET " + ec2.url() + "/latest/meta-data/autoscaling/target-lifecycle-state" + silence),
                 assertInstanceOf(Failed.class, impatient.check()).attempts());
     }
 
