@@ -17,14 +17,20 @@ import java.util.TreeMap;
 /// @param implied values for the launcher's variables that follow from Consul's own settings. A cluster that was set up
 ///     without the launcher has its tag in `-retry-join` and its size in `-bootstrap-expect`
 /// @param names the host names and addresses that Consul is told to join
+/// @param searchesEc2 whether the user's `-retry-join` asks EC2, for whatever tag
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
 public record Discovery(
-        Map<String, String> implied, List<String> names, boolean searchesByTag, boolean hasOwnPace, boolean guardsApi) {
+        Map<String, String> implied,
+        List<String> names,
+        boolean searchesEc2,
+        boolean searchesByTag,
+        boolean hasOwnPace,
+        boolean guardsApi) {
 
     /// For a command that joins no cluster.
-    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false);
+    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false);
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
@@ -50,6 +56,9 @@ public record Discovery(
         if (launcherTag.isPresent()) {
             searchesByTag = agent.joinsByTag()
                     || searches.stream().anyMatch(search -> tagOf(search).equals(launcherTag));
+            if (!searchesByTag) {
+                implied.putAll(otherTag(searches, launcherTag.get(), diagnostics));
+            }
         } else {
             implied.putAll(tagVariables(searches, diagnostics));
             searchesByTag = implied.containsKey(AgentSettings.TAG_KEY);
@@ -62,7 +71,7 @@ public record Discovery(
                 .map(Setting::value)
                 .filter(Discovery::isName)
                 .toList();
-        return new Discovery(implied, names, searchesByTag, hasOwnPace, guardsApi);
+        return new Discovery(implied, names, !searches.isEmpty(), searchesByTag, hasOwnPace, guardsApi);
     }
 
     /// Whether the entry is a host name or an address. Consul resolves cloud auto-join strings and templates only in
@@ -98,13 +107,33 @@ public record Discovery(
                             + " without wildcards in one region. It can't find lost servers or recover a quorum: set TAG_KEY and TAG_VALUE");
             return Map.of();
         }
-        diagnostics.note(
-                "the servers' tag is " + tag.get().key() + "=" + tag.get().value() + ", from " + first.by());
+        diagnostics.note("the servers' tag is " + shown(tag.get()) + ", from " + first.by());
         Map<String, String> variables = new TreeMap<>();
         variables.put(AgentSettings.TAG_KEY, tag.get().key());
         variables.put(AgentSettings.TAG_VALUE, tag.get().value());
         region.ifPresent(name -> variables.put(AgentSettings.REGION, name));
         return variables;
+    }
+
+    /// The launcher keeps to its own tag, since Consul's may be a wider one, such as that of all ECS instances.
+    private static Map<String, String> otherTag(
+            List<Setting> searches, AgentSettings.Tag watched, Diagnostics diagnostics) {
+        for (Setting search : searches) {
+            Optional<String> joined = tagOf(search).map(Discovery::shown);
+            if (joined.isPresent()) {
+                diagnostics.warn(
+                        "Consul joins the tag " + joined.get() + " (" + search.by() + "), but the launcher watches "
+                                + shown(watched)
+                                + " (TAG_KEY and TAG_VALUE). Rejoin and recovery work only if the servers' instances"
+                                + " have the latter: name the same tag in both");
+                return Map.of(Variables.CONSUL_LAUNCHER_OTHER_TAG.name(), joined.get());
+            }
+        }
+        return Map.of();
+    }
+
+    private static String shown(AgentSettings.Tag tag) {
+        return tag.key() + "=" + tag.value();
     }
 
     private static Optional<AgentSettings.Tag> tagOf(Setting search) {

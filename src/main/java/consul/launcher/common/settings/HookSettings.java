@@ -29,6 +29,11 @@ public record HookSettings(
                 Ec2ApiSettings.readEndpoint(environment, Variables.AWS_ENDPOINT_URL_AUTO_SCALING));
     }
 
+    /// Whether the servers have an autoscaling group of their own. Only a server completes a hook.
+    public boolean impliesServerGroup() {
+        return areSet() || group.isPresent();
+    }
+
     public boolean areSet() {
         return launch.isPresent() || termination.isPresent();
     }

@@ -468,7 +468,9 @@ public final class Variables {
 
     public static final Variable<String> CONSUL_AUTOSCALING_GROUP = declare(
                     "CONSUL_AUTOSCALING_GROUP", ValueTypes.TEXT, Part.HOOKS)
-            .meaning("name of the servers' autoscaling group; without it, from the instance's tag")
+            .meaning(
+                    "name of the servers' autoscaling group, which [holds only servers](recovery.md#the-first-bootstrap); "
+                            + "without it, from the instance's tag")
             .remedy("set it to the name of the servers' autoscaling group")
             .addTo(ALL);
 
@@ -670,6 +672,11 @@ public final class Variables {
                     "CONSUL_LAUNCHER_HTTPS_PORT", ValueTypes.wholeNumber(1, 65_535), Part.STARTER)
             .meaning("the server's `ports.https` if it isn't 8501, for the requests to other servers")
             .remedy("unset it")
+            .addTo(ALL);
+
+    public static final Variable<String> CONSUL_LAUNCHER_OTHER_TAG = declare(
+                    "CONSUL_LAUNCHER_OTHER_TAG", ValueTypes.TEXT, Part.STARTER)
+            .meaning("the tag in `-retry-join` if it isn't that of `TAG_KEY` and `TAG_VALUE`")
             .addTo(ALL);
 
     private Variables() {}

@@ -3,6 +3,8 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -36,11 +39,21 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
     /// The cluster to be bootstrapped.
     ///
     /// @param joinsByTagOnly whether Consul has no host name or address to join
-    record Goal(int servers, boolean joinsByTagOnly) {}
+    /// @param joinsOtherTag whether Consul joins another tag than the one that the launcher watches
+    /// @param hasOwnGroup whether the servers' autoscaling groups are known to hold only servers
+    record Goal(int servers, boolean joinsByTagOnly, boolean joinsOtherTag, boolean hasOwnGroup) {
+        static Goal of(Settings settings) {
+            return new Goal(
+                    settings.agent().bootstrapExpect().orElse(0),
+                    settings.agent().retryJoin().isEmpty(),
+                    settings.environment().has(Variables.CONSUL_LAUNCHER_OTHER_TAG),
+                    settings.hooks().impliesServerGroup());
+        }
+    }
 
     /// Consul may bootstrap.
     ///
-    /// @param unknown the instances that are no longer waited for, or `EC2`; empty if an earlier cluster is ruled
+    /// @param unknown the instances that are no longer waited for, or EC2; empty if an earlier cluster is ruled
     ///     out
     record Permit(Set<String> unknown) {}
 
@@ -96,7 +109,7 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         if (!servers.isEmpty()) {
             return waitFor(servers);
         }
-        if (!others.isEmpty() && !hasWaited(PATIENCE)) {
+        if (!others.isEmpty() && !goal.joinsOtherTag() && !hasWaited(PATIENCE)) {
             return new Decision.Wait<>(
                     since.plus(PATIENCE),
                     "an instance with the servers' tag doesn't answer, and is waited for up to 2 minutes",
@@ -166,7 +179,7 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         };
     }
 
-    /// The instances that were seen as servers, and all others of their autoscaling groups.
+    /// The instances that were seen as servers, and those of their autoscaling groups that count as servers.
     private Set<String> serverInstances() {
         Set<String> seen = new HashSet<>(Set.of(facts.instanceId()));
         facts.ledger().names().values().forEach(seen::addAll);
@@ -180,8 +193,16 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         }
         tagged().stream()
                 .filter(instance -> instance.group().filter(groups::contains).isPresent())
+                .filter(instance -> goal.hasOwnGroup() || !mayRunSomethingElse(instance))
                 .forEach(instance -> seen.add(instance.id()));
         return seen;
+    }
+
+    /// Whether the instance looks like one without a server in a shared group. Such an instance stays silent for good,
+    /// whereas the group replaces one that doesn't run.
+    private boolean mayRunSomethingElse(Ec2Instance instance) {
+        boolean hasRpcPort = instance.address().map(probes::get).equals(Optional.of(PeerProbe.RPC_ONLY));
+        return instance.state() == State.RUNNING && !hasRpcPort;
     }
 
     private Decision<Permit> waitFor(List<String> servers) {
@@ -203,27 +224,37 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
             return new Decision.Do<>(new Permit(givenUp));
         }
         String detail = "its answer doesn't show " + facts.instanceId() + " running with the tag";
-        boolean isDenied = false;
         if (facts.ec2().tagged() instanceof AwsFailure failure) {
             detail = failure.detail();
-            isDenied = failure.kind() == AwsFailure.Kind.DENIED;
         }
         if (facts.ledger().listed().isPresent()) {
             return new Decision.Blocked<>(Reason.EC2, List.of(), detail);
         }
-        Duration patience = patienceWithEc2(isDenied);
+        Duration patience = patienceWithEc2();
         if (hasWaited(patience)) {
-            return new Decision.Do<>(new Permit(Set.of("EC2")));
+            return new Decision.Do<>(new Permit(Set.of("EC2 (" + detail + ")")));
         }
         String why = "EC2 is waited for up to " + patience.toMinutes() + " minutes";
         return new Decision.Wait<>(since.plus(patience), why, detail);
     }
 
-    private Duration patienceWithEc2(boolean isDenied) {
+    private Duration patienceWithEc2() {
+        if (goal.joinsOtherTag() && facts.ec2().tagged() instanceof Instances) {
+            // This instance lacks the launcher's tag.
+            return Duration.ZERO;
+        }
+        if (goal.servers() == 1) {
+            // It has joined nobody, so nothing shows that EC2 can answer here.
+            return ec2Fails(AwsFailure.Kind.DENIED) || ec2Fails(AwsFailure.Kind.UNREACHABLE) ? Duration.ZERO : PATIENCE;
+        }
         if (goal.joinsByTagOnly()) {
             return PATIENCE_WITH_EC2;
         }
-        return isDenied ? Duration.ZERO : PATIENCE;
+        return ec2Fails(AwsFailure.Kind.DENIED) ? Duration.ZERO : PATIENCE;
+    }
+
+    private boolean ec2Fails(AwsFailure.Kind kind) {
+        return facts.ec2().tagged() instanceof AwsFailure failure && failure.kind() == kind;
     }
 
     private List<Ec2Instance> tagged() {

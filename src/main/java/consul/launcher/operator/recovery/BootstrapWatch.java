@@ -66,12 +66,23 @@ final class BootstrapWatch {
                 facts, probe(facts), context.goal(), step.need().since());
         switch (policy.decide()) {
             case Decision.Do(Permit permit) -> bootstrap(permit, step);
-            case Decision.Blocked<Permit> blocked -> warnIfItLasts(blocked, step);
+            case Decision.Blocked<Permit> blocked -> {
+                warnIfItLasts(blocked, step);
+                watchClosely(step);
+            }
             case Decision.Nothing(String why, String detail) -> step.info("no bootstrap: " + why + ": " + detail);
             case Decision.Wait(Instant until, String why, String detail) -> {
                 step.info("no bootstrap yet: " + why + ": " + detail);
                 nextPoll = Collections.min(List.of(nextPoll, until));
+                watchClosely(step);
             }
+        }
+    }
+
+    /// Only an answer of EC2 or of an instance is missing, so a long pause would prolong the outage.
+    private void watchClosely(Step step) {
+        if (context.now().isBefore(step.need().since().plus(Duration.ofMinutes(10)))) {
+            nextPoll = Collections.min(List.of(nextPoll, context.now().plus(Duration.ofSeconds(5))));
         }
     }
 

@@ -42,9 +42,7 @@ public final class QuorumTask implements Task {
             Log log) {
         this(new RecoveryContext(
                 settings.recovery(),
-                new BootstrapPolicy.Goal(
-                        settings.agent().bootstrapExpect().orElse(0),
-                        settings.agent().retryJoin().isEmpty()),
+                BootstrapPolicy.Goal.of(settings),
                 observer,
                 QuorumPolicy::decide,
                 files,

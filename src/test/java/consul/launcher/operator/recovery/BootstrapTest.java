@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the server `a`, which has no raft data, bootstraps a cluster with `b` and `c`. The times are simulated.
 final class BootstrapTest {
@@ -94,6 +95,64 @@ final class BootstrapTest {
 
         assertEquals(NEVER, secondsUntilBootstrap());
         assertSaid("bootstrap blocked: " + instance("d") + " may hold the data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RUNNING, SILENT, 120",
+        "RUNNING, CLIENT, 120",
+        "RUNNING, RPC_ONLY, -1",
+        "STOPPED, SILENT, -1",
+        "TERMINATED, SILENT, 30"
+    })
+    void waitsTwoMinutesForARunningInstanceOfAGroupThatMayBeShared(State state, PeerProbe probe, long seconds) {
+        it.variables.remove("CONSUL_LAUNCH_HOOK");
+        it.instances.put(instance("d"), state);
+        it.groups.put(instance("d"), "servers");
+        it.probes.put("d", probe);
+
+        assertEquals(seconds, secondsUntilBootstrap());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CONSUL_TERMINATION_HOOK", "CONSUL_AUTOSCALING_GROUP"})
+    void knowsByAVariableThatTheGroupHoldsOnlyServers(String name) {
+        it.variables.remove("CONSUL_LAUNCH_HOOK");
+        it.variables.put(name, "servers");
+
+        waitsWithoutLimitForASilentInstanceOfItsGroup(State.RUNNING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DENIED, 0", "UNREACHABLE, 0", "THROTTLED, 120"})
+    void bootstrapsASingleServerAtOnceIfEc2IsDeniedOrUnreachable(AwsFailure.Kind kind, long seconds) {
+        it.variables.put("BOOTSTRAP_EXPECT", "1");
+        it.failure = Optional.of(new AwsFailure(kind, "test", "test"));
+
+        assertEquals(seconds, secondsUntilBootstrap());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"others, 0", "servers, -1"})
+    void waitsOnlyForKnownServersIfConsulJoinsAnotherTag(String group, long seconds) {
+        it.variables.put("CONSUL_LAUNCHER_OTHER_TAG", "team-ecs=consul");
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), group);
+
+        assertEquals(seconds, secondsUntilBootstrap());
+    }
+
+    @Test
+    void noticesALateTerminationWithinFiveSeconds() {
+        it.instances.put(instance("d"), State.SHUTTING_DOWN);
+        it.groups.put(instance("d"), "servers");
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 155);
+
+        it.instances.put(instance("d"), State.TERMINATED);
+        it.poll(launcher, 36);
+
+        assertEquals(BOOTSTRAP, it.did);
     }
 
     @Test
@@ -218,7 +277,7 @@ final class BootstrapTest {
     @CsvSource({"DENIED, false, 0", "UNREACHABLE, false, 120", "DENIED, true, 300", "THROTTLED, true, 300"})
     void givesUpOnAnEc2ThatHasNeverAnswered(AwsFailure.Kind kind, boolean joinsByTagOnly, long seconds) {
         it.failure = Optional.of(new AwsFailure(kind, "test", "test"));
-        it.joinsByTagOnly = joinsByTagOnly;
+        it.variables.put("CONSUL_RETRY_JOIN", joinsByTagOnly ? "" : "10.0.0.11");
 
         assertEquals(seconds, secondsUntilBootstrap());
         assertSaid("no answer from EC2");

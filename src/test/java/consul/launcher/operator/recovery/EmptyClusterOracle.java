@@ -28,6 +28,7 @@ final class EmptyClusterOracle {
     private final Set<Entry> used = new HashSet<>();
 
     private final Set<SimulatedServer> withoutEc2 = new HashSet<>();
+    private final Set<SimulatedServer> givenUp = new HashSet<>();
 
     EmptyClusterOracle(SimulatedHistory history) {
         this.history = history;
@@ -37,6 +38,11 @@ final class EmptyClusterOracle {
     /// A launcher has logged that it lets Consul bootstrap although EC2 has never answered.
     void givesUpOnEc2(SimulatedServer server) {
         withoutEc2.add(server);
+    }
+
+    /// A launcher has logged this line, which names the instances that it no longer waits for.
+    void givesUpOnInstances(String line) {
+        servers().filter(server -> line.contains(server.id)).forEach(givenUp::add);
     }
 
     void commits(SimulatedServer leader) {
@@ -64,6 +70,9 @@ final class EmptyClusterOracle {
         }
         if (withoutEc2.contains(server)) {
             return Optional.of(Gap.NO_EC2);
+        }
+        if (!history.hasHooks && givenUp.contains(withData)) {
+            return Optional.of(Gap.NO_HOOKS);
         }
         return cameAfter(withData, history.now) ? Optional.of(Gap.OLD_DISK) : Optional.empty();
     }

@@ -10,6 +10,7 @@ import consul.launcher.operator.recovery.SimulatedEc2.Troubled;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +133,18 @@ final class EmptyClusterTest {
         assertHasOnly(Gap.NO_LAUNCHER, oracle);
         assertEquals(0, oracle.countOf(Event.DATA_REPLACED));
         assertEquals(1, play(Weakness.STARTS_BESIDE_ANYBODY, script).countOf(Event.DATA_REPLACED));
+    }
+
+    @Test
+    void stillBootstrapsWithoutHooksBesideASurvivorThatIsSilentForMinutes() {
+        IntFunction<Oracle> downFor = seconds -> play(Weakness.NONE, cast -> {
+            cast.history().hasHooks = false;
+            cast.survivorIsDown(0, seconds);
+            cast.replacementsBoot(20, 30, 40);
+        });
+
+        assertKeepsTheData(downFor.apply(90));
+        assertHasOnly(Gap.NO_HOOKS, downFor.apply(200));
     }
 
     @Test

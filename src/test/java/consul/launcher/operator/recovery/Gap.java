@@ -13,6 +13,8 @@ enum Gap {
     /// EC2 has never answered the server that has bootstrapped, in five minutes.
     NO_EC2,
 
+    /// Without hooks: the server with the data ran, but was silent for two minutes and unknown to the new servers.
+    NO_HOOKS,
     /// The disk of a terminated instance came with a new one, after the bootstrap.
     OLD_DISK,
 

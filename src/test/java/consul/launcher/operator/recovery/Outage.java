@@ -18,6 +18,8 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -107,7 +109,9 @@ class Outage implements InProcessLauncher.World, Agents {
     final Map<String, PeerProbe> probes = new HashMap<>();
 
     boolean defersBootstrap;
-    boolean joinsByTagOnly = true;
+    /// The variables that the bootstrap depends on.
+    final Map<String, String> variables =
+            new HashMap<>(Map.of("BOOTSTRAP_EXPECT", "3", "CONSUL_LAUNCH_HOOK", "launch"));
 
     NewerSnapshotSearch.Store store = _ -> List.of();
 
@@ -200,7 +204,7 @@ class Outage implements InProcessLauncher.World, Agents {
 
     @Override
     public BootstrapPolicy.Goal goal() {
-        return new BootstrapPolicy.Goal(3, joinsByTagOnly);
+        return BootstrapPolicy.Goal.of(Settings.read(new Environment(variables)));
     }
 
     @Override

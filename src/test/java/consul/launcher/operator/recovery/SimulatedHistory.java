@@ -44,6 +44,10 @@ final class SimulatedHistory {
 
     long now;
 
+    /// Whether the servers have lifecycle hooks, as with the templates. `-Dsimulator.withoutHooks=true` takes them
+    /// away.
+    boolean hasHooks = !Boolean.getBoolean("simulator.withoutHooks");
+
     /// Whether gossip has something to notice.
     boolean changed = true;
 

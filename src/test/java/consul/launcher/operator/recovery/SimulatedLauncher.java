@@ -231,7 +231,8 @@ final class SimulatedLauncher {
 
         @Override
         public BootstrapPolicy.Goal goal() {
-            return new BootstrapPolicy.Goal(history.size, /* joinsByTagOnly= */ true);
+            return new BootstrapPolicy.Goal(
+                    history.size, /* joinsByTagOnly= */ true, /* joinsOtherTag= */ false, history.hasHooks);
         }
 
         @Override
@@ -261,6 +262,8 @@ final class SimulatedLauncher {
             lines.add(line);
             if (line.contains("no answer from EC2")) {
                 history.clusters.givesUpOnEc2(server);
+            } else if (line.contains("can't be ruled out")) {
+                history.clusters.givesUpOnInstances(line);
             }
         }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,10 @@ class SimulatorTest {
                     oracles.stream().filter(oracle -> oracle.gaps.contains(gap)).count());
         }
         System.out.println("of " + oracles.size() + " histories: " + counts);
+        Map<Set<Gap>, Long> replaced = oracles.stream()
+                .filter(oracle -> oracle.countOf(Event.DATA_REPLACED) > 0)
+                .collect(Collectors.groupingBy(oracle -> oracle.gaps, Collectors.counting()));
+        System.out.println("data replaced, by gaps: " + replaced);
     }
 
     private static long perThousand(List<Oracle> oracles, Predicate<Oracle> condition) {
