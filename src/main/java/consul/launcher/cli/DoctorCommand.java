@@ -15,6 +15,7 @@ import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.AgentLocator;
+import consul.launcher.start.context.AwsSigns;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
@@ -53,7 +54,8 @@ final class DoctorCommand {
         List<List<String>> running = AgentLocator.running(context);
         List<String> arguments = agentArguments(words, running);
 
-        Identity identity = new MetadataExam(context.settings().metadata(), context.metadata(), report).run();
+        Identity identity = new MetadataExam(context.settings().metadata(), context.metadata(), report)
+                .run(() -> awsSigns(arguments));
         LaunchPlanResult planned = plan(arguments, identity);
         Settings settings = context.settings().with(planned.discovery().implied());
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
@@ -104,6 +106,11 @@ final class DoctorCommand {
         command.addFirst("agent");
         IdentityLookup known = (_, _) -> new IdentityLookup.Found(identity);
         return new LaunchPlanner(context, known, Optional.empty()).plan(command);
+    }
+
+    private AwsSigns awsSigns(List<String> arguments) {
+        LaunchPlanResult planned = plan(arguments, Identity.unknown());
+        return new AwsSigns(context, planned.discovery(), planned.dataDirectory());
     }
 
     private void checkData(LaunchPlanResult planned, Identity identity, List<List<String>> running) {

@@ -18,7 +18,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The launcher's command line, called within a test's JVM, and what it says.
@@ -27,6 +29,9 @@ final class CommandLine {
     final Map<String, String> variables = new TreeMap<>();
     final RecordedLog out = new RecordedLog();
     final RecordedLog err = new RecordedLog();
+    /// Variables that aren't set, not even by [AwsIsolation]. Only [#identity] is asked for metadata.
+    final Set<String> unset = new TreeSet<>();
+
     InstantSource clock = InstantSource.system();
     CommandRunner.Result help = new CommandRunner.Result(0, "");
     IdentityLookup identity = (_, _) -> new IdentityLookup.NotFound(List.of(), List.of());
@@ -39,8 +44,10 @@ final class CommandLine {
     }
 
     LauncherContext context(Path proc, Path etc, String typed) {
+        Map<String, String> environment = AwsIsolation.withDefaults(variables);
+        environment.keySet().removeAll(unset);
         return new LauncherContext(
-                Settings.read(new Environment(AwsIsolation.withDefaults(variables))),
+                Settings.read(new Environment(environment)),
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 out.stream(),
                 err.log(),

@@ -138,6 +138,20 @@ final class DoctorTest {
         assertEquals("-        " + why, line(thing), this::said);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "CONSUL_QUORUM_RECOVERY=advise CONSUL_LAUNCHER_MODE=exec, recovery, 0",
+        "CONSUL_QUORUM_RECOVERY=advise TAG_KEY=- TAG_VALUE=-, recovery, 0",
+        "CONSUL_SNAPSHOT_RESTORE=advise CONSUL_LAUNCHER_MODE=exec, restore, 0",
+        "CONSUL_QUORUM_RECOVERY=auto CONSUL_LAUNCHER_MODE=exec, recovery, 1"
+    })
+    void onlyWarnsOfAProtectionWhoseVariableRepeatsTheDefault(String changes, String thing, int exitCode) {
+        change("CONSUL_SERVER=true BOOTSTRAP_EXPECT=1 " + changes);
+
+        assertEquals(exitCode, doctor(), this::said);
+        assertTrue(line(thing).contains("not working"), this::said);
+    }
+
     private void change(String changes) {
         for (String change : changes.split(" ")) {
             String[] parts = change.split("=", 2);
@@ -257,6 +271,7 @@ final class DoctorTest {
         line.identity = (_, wanted) -> IdentityResolver.resolve(settings, wanted);
         // What a hop limit of 1 looks like behind a bridge.
         ec2.command("fault", "api=token,hang=true,times=-1");
+        ec2.command("fault", "api=imds,status=401,times=-1");
         variables.put("AWS_REGION", "eu-central-1");
         assertProblem("metadata", "/latest/api/token", "--http-put-response-hop-limit 2");
     }

@@ -156,7 +156,7 @@ final class SecureSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"my app", "config/a flags/b", "team #1/"})
+    @ValueSource(strings = {"my app", "config/a b", "team #1/"})
     void refusesPrefixesWhoseEndIsUnclear(String typed) {
         variables.put("CONSUL_ACL_DEFAULT_KV_READ", typed);
 
@@ -176,11 +176,12 @@ final class SecureSettingsTest {
         variables.put("CONSUL_ENCRYPT", "AAAAAAAAAAAAAAAAAAAAAA==");
         Files.writeString(home.resolve(file), text);
 
-        List<String> faults = plan().starts().result().faults().stream()
-                .map(fault -> fault.what().split(" ")[0])
+        List<String> named = plan().starts().messages().stream()
+                .filter(line -> line.contains(" is empty, which undoes"))
+                .map(line -> line.split(" ")[0])
                 .toList();
 
-        assertEquals(Stream.ofNullable(key).toList(), faults);
+        assertEquals(Stream.ofNullable(key).toList(), named);
     }
 
     @Test

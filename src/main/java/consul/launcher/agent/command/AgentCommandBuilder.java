@@ -61,7 +61,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
     /// The derived flags. No rule depends on another one; their order is only that of the command line.
     private List<FlagRule> rules() {
         var role = new RoleFlags(agent);
-        var node = new NodeFlags(agent, identity, host, keptName(), diagnostics);
+        var node = new NodeFlags(agent, identity, host, keptName());
         var meta = new NodeMetaFlags(agent, identity, diagnostics);
         var network = new NetworkFlags(agent, identity, host, diagnostics);
         var join = new JoinFlags(agent, identity, network.advertisedAddress(), host.foundServers(), diagnostics);

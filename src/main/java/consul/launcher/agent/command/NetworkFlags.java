@@ -60,7 +60,6 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
 
     List<Flag> advertise() {
         if (identity.address().isEmpty()) {
-            diagnostics.note("-advertise not passed: no source knows this instance's address, so Consul chooses one");
             return List.of();
         }
         Sourced<String> address = identity.address().get();

@@ -9,17 +9,11 @@ import java.util.Optional;
 /// Derives `-node` and `-node-id`.
 ///
 /// @param keptName the node name in the agent's data directory, which takes precedence over the name from metadata
-record NodeFlags(
-        AgentDefinition agent,
-        Identity identity,
-        Host host,
-        Optional<Sourced<String>> keptName,
-        Diagnostics diagnostics) {
+record NodeFlags(AgentDefinition agent, Identity identity, Host host, Optional<Sourced<String>> keptName) {
 
     List<Flag> name() {
         Optional<Sourced<String>> name = keptName.or(identity::nodeName);
         if (name.isEmpty()) {
-            diagnostics.note("-node not passed: no source knows this instance's name, so Consul takes its host name");
             return List.of();
         }
         return List.of(Flag.of(name.get().origin(), "-node=" + name.get().value()));

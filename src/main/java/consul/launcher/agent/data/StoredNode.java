@@ -1,6 +1,7 @@
 package consul.launcher.agent.data;
 
 import consul.launcher.common.files.DirectoryListing;
+import consul.launcher.common.text.InstanceId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.AccessDeniedException;
@@ -94,6 +95,13 @@ public final class StoredNode {
     /// Which of these names an agent had last; empty if it had none of them.
     public Optional<Known> latestNameOf(List<String> names) {
         return SerfSnapshot.read(lanFile).latestOf(names).map(name -> new Known(name, lanFile));
+    }
+
+    /// Whether the node's name may have been an EC2 instance's id. A laptop that has joined a cluster on AWS is told
+    /// apart by its host name among the members.
+    public boolean mayBeNamedAfterInstance(String hostName) {
+        Set<String> members = SerfSnapshot.read(lanFile).names();
+        return !members.contains(hostName) && members.stream().anyMatch(InstanceId::isOne);
     }
 
     /// The addresses of members that were alive when the agent last ran, which may include its own.

@@ -4,9 +4,11 @@ import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
+import consul.launcher.start.context.AwsSigns;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,7 +16,9 @@ import java.util.stream.Stream;
 public record MetadataExam(MetadataSettings settings, IdentityLookup metadata, DoctorReport report) {
 
     /// Returns the answer, for the other checks.
-    public Identity run() {
+    ///
+    /// @param signs asked for only if no service answers
+    public Identity run(Supplier<AwsSigns> signs) {
         if (settings.mode() == MetadataSettings.Mode.NONE) {
             report.skipped("metadata", "not asked: CONSUL_METADATA=none");
             return Identity.unknown();
@@ -29,6 +33,11 @@ public record MetadataExam(MetadataSettings settings, IdentityLookup metadata, D
             case IdentityLookup.Found(Identity identity) -> {
                 report.ok("metadata", describe(identity));
                 yield identity;
+            }
+            case IdentityLookup.NotFound _
+            when !signs.get().exist() -> {
+                report.skipped("metadata", AwsSigns.NONE);
+                yield Identity.unknown();
             }
             case IdentityLookup.NotFound none -> {
                 report.problem("metadata", String.join("; ", none.attempts()), String.join("; or ", none.remedies()));

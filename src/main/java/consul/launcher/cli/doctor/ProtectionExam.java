@@ -1,12 +1,17 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.common.protocol.Prerequisite.Observation;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.start.context.RunningSetup;
+import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionRules;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Collects what the other checks find out about the protections' prerequisites, and prints one line for each
@@ -48,7 +53,28 @@ public final class ProtectionExam {
             case ON -> report.ok(protection.label(), state.line());
             case OFF -> report.skipped(protection.label(), state.line());
             case UNKNOWN -> report.warning(protection.label(), state.line());
-            case NOT_WORKING -> report.problem(protection.label(), state.line());
+            case NOT_WORKING -> {
+                if (isOffByDefault(protection)) {
+                    report.warning(protection.label(), state.line());
+                } else {
+                    report.problem(protection.label(), state.line());
+                }
+            }
         }
+    }
+
+    /// Whether the protection would just be off, if no variable repeated the default mode `advise`.
+    private boolean isOffByDefault(Protection protection) {
+        AgentSetup agent = setup.agent();
+        Map<String, String> unset = new HashMap<>();
+        for (var mode : List.of(Variables.CONSUL_QUORUM_RECOVERY, Variables.CONSUL_SNAPSHOT_RESTORE)) {
+            if (agent.variables().environment().value(mode).equals(Optional.of(mode.defaultValue()))) {
+                unset.put(mode.name(), "");
+            }
+        }
+        return ProtectionRules.decide(agent.with(unset), observed)
+                        .of(protection)
+                        .kind()
+                == ProtectionState.Kind.OFF;
     }
 }

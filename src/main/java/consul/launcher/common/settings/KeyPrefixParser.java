@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads a list of KV prefixes, separated by commas or line breaks. A space or a semicolon separates only after a slash
-/// or next to a quote, because keys may contain both, and a truncated prefix would allow more keys.
+/// or next to a quote, because keys may contain both, and a truncated prefix would allow more keys. Spaces also
+/// separate words that each have a slash, unless together they end with one.
 public final class KeyPrefixParser {
 
     /// What to do about a value that can be read in two ways.
@@ -25,7 +26,10 @@ public final class KeyPrefixParser {
     private static final Pattern QUOTED_OR_SEPARATOR =
             Pattern.compile(QUOTED + "|(?<separator>[,\\v]|" + BEHIND_AN_END + "|" + BEFORE_A_QUOTE + ")");
 
-    private static final Pattern SPACE = Pattern.compile("\\h");
+    private static final Pattern SPACE = Pattern.compile("\\h++");
+
+    /// A word without quotes that has a slash inside.
+    private static final Pattern PATH = Pattern.compile("[^/;\"']++/[^;\"']++");
 
     /// Consul's keys begin without a slash, and its rules have no wildcards, so such a prefix would allow nothing. The
     /// other refused characters have a meaning in a policy's text, or in the list.
@@ -44,11 +48,16 @@ public final class KeyPrefixParser {
             if (!PREFIX.matcher(prefix).matches() || bare.contains("'")) {
                 return Reading.refused(source.problem("has '" + Typo.shown(prefix) + "', which is no prefix of keys"));
             }
-            if (SPACE.matcher(bare).find() && !prefix.endsWith("/")) {
+            if (!SPACE.matcher(bare).find() || prefix.endsWith("/")) {
+                prefixes.add(prefix);
+                continue;
+            }
+            List<String> words = SPACE.splitAsStream(entry).toList();
+            if (!words.stream().allMatch(PATH.asMatchPredicate())) {
                 String fault = "has '" + Typo.shown(prefix) + "', which may be one prefix or several";
                 return Reading.refused(source.problem(fault, UNAMBIGUOUS_FORM));
             }
-            prefixes.add(prefix);
+            prefixes.addAll(words);
         }
         return Reading.of(List.copyOf(prefixes));
     }

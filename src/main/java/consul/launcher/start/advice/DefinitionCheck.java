@@ -7,13 +7,18 @@ import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
+import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.FailSafe;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the mistakes in an agent's variables, arguments and configuration. Needs no metadata.
 public final class DefinitionCheck {
+
+    /// The arguments of the official image's `CMD`, which a task without a `command` gets.
+    private static final List<String> IMAGE_DEFAULT = List.of("-dev", "-client", "0.0.0.0");
 
     private final AgentDefinition agent;
     private final ExplicitSettings explicit;
@@ -36,6 +41,7 @@ public final class DefinitionCheck {
         ArgumentCheck.names(arguments, diagnostics);
         ArgumentCheck.variables(explicit.addressFlags(), diagnostics);
         if (arguments.isDev()) {
+            checkDevMode();
             noteUnusedVariables();
             return;
         }
@@ -56,6 +62,32 @@ public final class DefinitionCheck {
             diagnostics.warn(String.join("; ", explicit.unreadable())
                     + ". So nothing that may be set there is derived from metadata or by default, such as -node,"
                     + " -advertise and -client: correct it, or give those flags");
+        }
+    }
+
+    /// With `-dev` each of a cluster's servers would be a healthy cluster of its own.
+    private void checkDevMode() {
+        AgentSettings variables = agent.variables();
+        boolean lacksCommand = variables.ecsTask()
+                && Flag.wordsOf(explicit.arguments().asFlags()).equals(IMAGE_DEFAULT);
+        boolean isOneOfSeveralServers =
+                variables.server().orElse(false) && variables.bootstrapExpect().orElse(0) > 1;
+        if (lacksCommand && isOneOfSeveralServers) {
+            diagnostics.problem(
+                    "this task has CONSUL_SERVER and BOOTSTRAP_EXPECT, but the image's command agent -dev, which keeps no data and forms no cluster",
+                    "add \"command\": [\"agent\"] to the container definition");
+            return;
+        }
+        List<String> ofCluster = Stream.of(
+                        AgentSettings.SERVER,
+                        AgentSettings.BOOTSTRAP_EXPECT,
+                        AgentSettings.TAG_KEY,
+                        AgentSettings.RETRY_JOIN)
+                .filter(variables::isSet)
+                .toList();
+        if (!ofCluster.isEmpty()) {
+            diagnostics.warn("-dev keeps no data, and ignores " + String.join(", ", ofCluster)
+                    + ": for a cluster, give the command agent without -dev");
         }
     }
 

@@ -30,7 +30,7 @@ import java.util.Optional;
 /// What a subcommand uses from outside: settings, streams, clock, files, processes and metadata. Tests replace it.
 ///
 /// @param out stdout, for the command's output, such as a launch plan. Everything else is logged to stderr
-/// @param proc `/proc`, or a test's directory
+/// @param proc `/proc`, or a test's directory. `sys` is beside it
 /// @param etc `/etc`, or a test's directory
 public record LauncherContext(
         Settings settings,
@@ -67,6 +67,15 @@ public record LauncherContext(
     /// The user and the capabilities of the launcher itself.
     public ProcessCredentials credentials() {
         return ProcessCredentials.read(proc.resolve("self/status"));
+    }
+
+    /// The name that Consul takes without `-node`; empty if it can't be read.
+    public String hostName() {
+        try {
+            return Files.readString(proc.resolve("sys/kernel/hostname")).strip();
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /// Prints the command's output, and returns exit code 0.

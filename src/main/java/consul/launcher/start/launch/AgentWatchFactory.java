@@ -23,6 +23,7 @@ import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.host.process.AgentControl;
 import consul.launcher.host.process.Session;
+import consul.launcher.start.context.AwsSigns;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.AgentWatch;
@@ -181,6 +182,8 @@ final class AgentWatchFactory {
                                 id -> log.info("this is EC2 instance " + id + ", by metadata asked after the start"));
                 yield found;
             }
+            case IdentityLookup.NotFound _
+            when !new AwsSigns(context, plan.discovery(), data).exist() -> plan.identity();
             case IdentityLookup.NotFound none -> {
                 log.info("the EC2 instance is unknown, so its termination isn't noticed and a lost quorum isn't"
                         + " recovered: " + String.join("; ", none.attempts()) + "; on EC2, "

@@ -25,9 +25,9 @@ import consul.launcher.host.process.ExecCommand;
 import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.advice.DefinitionCheck;
 import consul.launcher.start.advice.FeatureCheck;
+import consul.launcher.start.context.AwsSigns;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.protection.AgentSetup;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +83,8 @@ final class AgentPlanner {
         new RaftStoreCheck(agent, context.runner(), findings).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.
-        Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent);
+        var signs = new AwsSigns(context, discovery, data);
+        Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent, signs);
         if (findings.hasProblems()) {
             return findings.refuse(agent.role(), data, discovery);
         }
@@ -159,20 +160,10 @@ final class AgentPlanner {
                 interfaces::has,
                 interfaces::isOnPhysicalInterface,
                 hasNodeId,
-                hostName(),
+                context.hostName(),
                 data,
                 foundServers,
                 () -> ConsulVersion.askOrCurrent(context.runner()));
-    }
-
-    /// The name that Consul takes without `-node`; empty if it can't be read.
-    private String hostName() {
-        try {
-            return Files.readString(context.proc().resolve("sys/kernel/hostname"))
-                    .strip();
-        } catch (IOException e) {
-            return "";
-        }
     }
 
     private List<Flag> directoryFlags(SetupPlanner.Plan setup) {

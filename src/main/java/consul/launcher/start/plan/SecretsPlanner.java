@@ -9,7 +9,6 @@ import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.SecuritySettings.ServerAccess;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Reading;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.common.variable.Variable;
@@ -69,9 +68,8 @@ public record SecretsPlanner(LauncherContext context, AgentDefinition agent, Dia
         Set<Setting> emptied = new LinkedHashSet<>();
         config.keys().forEach(key -> emptied.addAll(agent.explicit().emptied(key)));
         for (Setting setting : emptied) {
-            diagnostics.fault(new Problem(
-                    setting.by() + " is empty, which undoes what the variables set in " + SecretSettings.FILE,
-                    "remove that key"));
+            diagnostics.warn(setting.by() + " is empty, which undoes what the variables set in " + SecretSettings.FILE
+                    + ": remove that key");
         }
     }
 

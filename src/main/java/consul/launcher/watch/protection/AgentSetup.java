@@ -10,6 +10,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /// The facts about an agent that are fixed at its start, and that its protections depend on.
@@ -49,6 +50,11 @@ public record AgentSetup(
             Path data) {
         boolean hasKeyring = Files.exists(new Keyring(data).file());
         return new AgentSetup(variables, role, start, Optional.of(configuration), discovery, hasKeyring);
+    }
+
+    /// The same agent with other values of some variables.
+    public AgentSetup with(Map<String, String> values) {
+        return new AgentSetup(variables.with(values), role, start, configuration, discovery, hasKeyring);
     }
 
     /// The settings, plus those that Consul's configuration implies, such as the tag in `-retry-join`.

@@ -269,10 +269,7 @@ class AgentCommandBuilderTest {
                         "-client=0.0.0.0"),
                 Draft.words(draft.complete(definition, Identity.unknown())));
         assertEquals(
-                List.of(
-                        "-node not passed: no source knows this instance's name, so Consul takes its host name",
-                        "-advertise not passed: no source knows this instance's address, so Consul chooses one",
-                        "the -retry-join by tag names no region: Consul asks the metadata service for it"),
+                List.of("the -retry-join by tag names no region: Consul asks the metadata service for it"),
                 draft.diagnostics().notes());
     }
 
