@@ -3,20 +3,15 @@ package consul.launcher.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.ClusterSecrets;
-import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.RealConsul;
-import consul.launcher.testkit.Running;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,16 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// a network namespace.
 final class OwnNetworkConsulIT {
 
-    private static final String EC2 = "ec2.eu-central-1.amazonaws.com";
-
-    /// Consul asks this one since 1.22.
-    private static final String DUAL_STACK = "ec2.eu-central-1.api.aws";
-
     private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0cc00000000000014", "127.0.0.14");
-    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin");
-
-    /// Longer than the cluster itself waits, so that its story is told.
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     @TempDir
     Path directory;
@@ -61,7 +47,7 @@ final class OwnNetworkConsulIT {
     /// Consul's own discovery, as the launcher sets it up, against the EC2 API's real name.
     @Test
     void findsTheServersByTheirTag() throws IOException {
-        List<String> lines = inOwnNetwork(namesOfEc2("127.0.0.1"), "tag");
+        List<String> lines = inOwnNetwork(new Ec2Names(directory).create("127.0.0.1"), "tag");
 
         assertEquals(
                 List.of(
@@ -79,44 +65,14 @@ final class OwnNetworkConsulIT {
         String blackHole =
                 "nft 'table ip aws { chain in { type filter hook input priority 0; ip daddr 127.0.0.99 drop; }; }'";
 
-        inOwnNetwork(blackHole + " && " + namesOfEc2("127.0.0.99"), "standby");
+        inOwnNetwork(blackHole + " && " + new Ec2Names(directory).create("127.0.0.99"), "standby");
 
         String log = Files.readString(directory.resolve(CLIENT.id() + ".log"));
         assertFalse(log.lines().anyMatch(line -> line.contains("discover-aws") && line.contains("timeout")), log);
     }
 
-    /// Makes a certificate for EC2's names, and returns the command by which they are resolved.
-    private String namesOfEc2(String dualStackAddress) throws IOException {
-        Files.writeString(
-                directory.resolve("hosts"),
-                "127.0.0.1 localhost " + EC2 + "\n" + dualStackAddress + " " + DUAL_STACK + "\n");
-        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2 + ",dns:" + DUAL_STACK);
-        keytool("-exportcert", "-rfc", "-file", directory.resolve("ec2.pem").toString());
-        return "mount --bind " + directory.resolve("hosts") + " /etc/hosts";
-    }
-
-    private void keytool(String... arguments) {
-        List<String> store = List.of("-alias", "ec2", "-storetype", "PKCS12", "-storepass", "changeit");
-        Command.of(JAVA.resolve("keytool"), arguments, "-keystore", directory.resolve("ec2.p12"), store)
-                .run()
-                .exits(0);
-    }
-
     private List<String> inOwnNetwork(String network, String cluster) {
-        List<String> namespace = List.of("unshare", "--map-root-user", "--mount", "--net");
-        Running.Finished allowed =
-                Command.of(namespace, "ip", "link", "set", "lo", "up").run();
-        assumeTrue(allowed.exitCode() == 0, "this machine allows no network namespace: " + allowed.stderr());
-        Running.Finished finished = Command.of(
-                        namespace,
-                        List.of("sh", "-c", "ip link set lo up && " + network + " && exec \"$@\"", "sh"),
-                        List.of(JAVA.resolve("java"), "-cp", System.getProperty("java.class.path")),
-                        "-Dlauncher.directory=" + Command.LAUNCHER,
-                        List.of(OwnNetworkConsulIT.class.getName(), cluster, directory))
-                .with("CONSUL_BINARY", RealConsul.find().binary())
-                .run(PATIENCE)
-                .exits(0);
-        return finished.stdout().lines().toList();
+        return OwnNetwork.run(network, OwnNetworkConsulIT.class, cluster, directory);
     }
 
     /// Forms a cluster, and prints its members and how often the EC2 API was asked.
@@ -166,9 +122,7 @@ final class OwnNetworkConsulIT {
 
     private static LocalCluster joinedByTag(Path directory) {
         LocalCluster cluster = LocalCluster.ofBuiltLauncher(
-                directory,
-                List.of("127.0.0.11", "127.0.0.12", "127.0.0.13"),
-                Options.loopback().withHttps(directory.resolve("ec2.p12")));
+                directory, List.of("127.0.0.11", "127.0.0.12", "127.0.0.13"), new Ec2Names(directory).mock());
         for (int i = 1; i <= 4; i++) {
             String id = "i-0cc0000000000001" + i;
             String address = "127.0.0.1" + i;
@@ -180,11 +134,11 @@ final class OwnNetworkConsulIT {
     }
 
     private static LocalCluster takenOverByAStandby(Path directory) {
-        LocalCluster cluster = LocalCluster.ofBuiltLauncher(
-                directory, List.of("127.0.0.11"), Options.loopback().withHttps(directory.resolve("ec2.p12")));
+        LocalCluster cluster =
+                LocalCluster.ofBuiltLauncher(directory, List.of("127.0.0.11"), new Ec2Names(directory).mock());
         Map<String, String> variables = new TreeMap<>(byTag(directory));
         variables.putAll(ClusterSecrets.certificates(cluster));
-        variables.put("AWS_CA_BUNDLE", directory.resolve("ec2.pem").toString());
+        variables.put("AWS_CA_BUNDLE", new Ec2Names(directory).certificate());
         variables.put("CONSUL_LEAVE", "never");
         cluster.start(LocalAgent.Spec.server("i-0cc00000000000011", "127.0.0.11"), variables);
         cluster.awaitFormed();
@@ -207,6 +161,6 @@ final class OwnNetworkConsulIT {
                 // Consul's discovery takes credentials from the environment, and its certificate authority.
                 "AWS_ACCESS_KEY_ID", "AKIAMOCKMOCKMOCKMOCK",
                 "AWS_SECRET_ACCESS_KEY", "mock/secret/of/nobody",
-                "SSL_CERT_FILE", directory.resolve("ec2.pem").toString());
+                "SSL_CERT_FILE", new Ec2Names(directory).certificate());
     }
 }
