@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.cli.RecoveryConsole.Confirmation;
 import consul.launcher.operator.snapshot.ConfigReplication;
+import consul.launcher.operator.snapshot.IndexHistory;
 import consul.launcher.operator.snapshot.PreparedSnapshot;
 import consul.launcher.operator.snapshot.SnapshotArchive;
 import consul.launcher.operator.snapshot.SnapshotException;
@@ -38,14 +39,16 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             if (content == Content.PREPARED) {
                 context.print("Every session ends, and with it every lock.\n");
             }
+            // Before the question, so that the user sees the warnings in time.
+            PreparedSnapshot prepared = switch (content) {
+                case PREPARED -> prepare(snapshot, agent, copy.file(), changed.file());
+                case AS_STORED -> PreparedSnapshot.asItIs(copy.file());
+            };
             if (confirmation == Confirmation.ASK) {
                 confirm(datacenter);
             }
-            PreparedSnapshot prepared = switch (content) {
-                case PREPARED -> prepare(snapshot, copy.file(), changed.file());
-                case AS_STORED -> PreparedSnapshot.asItIs(copy.file());
-            };
             upload(agent, prepared.file());
+            prepared.raisedIndex().ifPresent(indexes()::noteRestore);
             context.print(prepared.changes() + "\n");
         }
         context.print("restored " + snapshot.name() + "\n");
@@ -68,9 +71,14 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
         }
     }
 
-    private PreparedSnapshot prepare(StoredSnapshot snapshot, Path verified, Path copy) throws SnapshotException {
-        return PreparedSnapshot.of(
-                snapshot.name(), verified, copy, context.clock().instant(), context.log());
+    private PreparedSnapshot prepare(StoredSnapshot snapshot, ConsulClient agent, Path verified, Path copy)
+            throws SnapshotException {
+        long index = indexes().nextIndex(snapshot.name(), agent);
+        return PreparedSnapshot.of(snapshot.name(), verified, copy, index, context.log());
+    }
+
+    private IndexHistory indexes() {
+        return new IndexHistory(access.store(), context.clock(), context.log());
     }
 
     private void upload(ConsulClient agent, Path file) throws SnapshotException {

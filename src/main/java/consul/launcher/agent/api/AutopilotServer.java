@@ -20,6 +20,14 @@ public record AutopilotServer(String id, String serfStatus, boolean voter, boole
         return Json.list(health, "Servers", AutopilotServer::of);
     }
 
+    static long lastIndex(JsonNode health) {
+        return health.path("Servers")
+                .valueStream()
+                .mapToLong(server -> server.path("LastIndex").asLong())
+                .max()
+                .orElse(0);
+    }
+
     private static AutopilotServer of(JsonNode json) throws JsonException {
         return new AutopilotServer(
                 Json.text(json, "ID"),

@@ -254,10 +254,18 @@ public final class ConsulClient {
 
     /// The leader's view of its servers; empty in the first seconds after an election. Refused without a leader.
     public ApiAnswer<List<AutopilotServer>> autopilotHealth() {
-        ApiRequest request = get("/v1/operator/autopilot/health")
+        return transport.json(autopilotHealthRequest(), AutopilotServer::list);
+    }
+
+    /// The last index of the longest raft log, as the leader saw it seconds ago; 0 just after an election.
+    public ApiAnswer<Long> lastIndexOfServers() {
+        return transport.json(autopilotHealthRequest(), AutopilotServer::lastIndex);
+    }
+
+    private static ApiRequest autopilotHealthRequest() {
+        return get("/v1/operator/autopilot/health")
                 .needing(AclRule.OPERATOR_READ)
                 .accepting(429); // a server is unhealthy
-        return transport.json(request, AutopilotServer::list);
     }
 
     /// Autopilot's `min_quorum`, as the cluster's state has it.

@@ -180,7 +180,14 @@ record LostClusterRestore(
 
     private PreparedSnapshot prepare(Download download, Attempt attempt) throws IOException {
         Path copy = attempt.scratch().newFile();
-        return PreparedSnapshot.of(download.name(), download.file(), copy, clock.instant(), log);
+        AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
+        var target = new RestoreIndex.Target(self.raft().lastIndex(), /* ownsStore= */ false);
+        long index = indexes().nextIndex(download.name(), target);
+        return PreparedSnapshot.of(download.name(), download.file(), copy, index, log);
+    }
+
+    private IndexHistory indexes() {
+        return new IndexHistory(store, clock, log);
     }
 
     /// Each attempt of a cluster writes the same file.
@@ -200,6 +207,7 @@ record LostClusterRestore(
         log.warn(announcement);
         cluster.audit(announcement);
         cluster.restore(prepared.file());
+        prepared.raisedIndex().ifPresent(indexes()::noteRestore);
         log.info(prepared.changes());
         // A snapshot contains its cluster's id, unless another tool took the snapshot.
         Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);

@@ -2,30 +2,55 @@ package consul.launcher.operator.snapshot;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /// The raft index from which a restored cluster goes on. Pure.
 ///
-/// The index must be higher than any that the lost cluster has reached. Nobody knows that cluster's last index, which
-/// may itself come from a restore. So the index is derived from the clock, and grows faster than raft can write. In a
-/// running cluster raft keeps its own index if that is higher.
+/// The index must be higher than any that the lost cluster has reached, which nobody knows. It should be no higher
+/// than that needs, since some clients keep it in 32 bits, and it can never be lowered.
 final class RestoreIndex {
+    /// The most that a cluster is assumed to write, on average.
+    private static final long ENTRIES_PER_SECOND = 1000;
 
-    /// 100,000 entries a second. That takes 2,800 years to reach 2^53, above which JSON's numbers are inexact.
-    private static final long ENTRIES_PER_MILLISECOND = 100;
+    /// For bursts of writes, and for clocks that differ.
+    private static final long MARGIN = 5_000_000;
 
-    /// The time at which the index is 0. Changing it would turn the index of restored clusters back.
-    private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
+    /// An index that the store's cluster had reached at a time.
+    record Reached(long index, Instant at) {}
+
+    /// The cluster into which a snapshot is restored.
+    ///
+    /// @param index 0 if it isn't known
+    /// @param ownsStore whether it has the id of the cluster that took the snapshots
+    record Target(long index, boolean ownsStore) {}
 
     private RestoreIndex() {}
 
-    static long of(SnapshotName snapshot, Instant now) {
-        long byClock = mostEntries(ORIGIN, now);
-        // Higher only if the cluster's index was ahead of the clock, as after a restore with a wrong clock.
-        long bySnapshot = snapshot.index() + mostEntries(snapshot.time(), now);
-        return Math.max(byClock, bySnapshot) + 1;
+    /// @param stored see [#inStore]
+    static long of(Reached stored, Target target, Instant now) {
+        if (target.ownsStore() && target.index() >= stored.index()) {
+            // No cluster was lost, so there are no unknown writes.
+            return target.index() + MARGIN;
+        }
+        long seconds = Math.max(0, Duration.between(stored.at(), now).toSeconds());
+        long estimate = stored.index() + seconds * ENTRIES_PER_SECOND;
+        return Math.max(estimate, target.index()) + MARGIN;
     }
 
-    private static long mostEntries(Instant from, Instant to) {
-        return Math.max(0, Duration.between(from, to).toMillis()) * ENTRIES_PER_MILLISECOND;
+    /// The highest index that a store knows, with the time of its latest knowledge. The last restore counts only until
+    /// the next snapshot, since it may have been a rehearsal in another cluster.
+    ///
+    /// @param snapshots those of one datacenter, the newest first
+    static Reached inStore(List<StoredSnapshot> snapshots, Optional<Reached> lastRestore, Instant now) {
+        long highest =
+                snapshots.stream().mapToLong(each -> each.name().index()).max().orElse(0);
+        Optional<Instant> newest =
+                SnapshotPolicy.newest(snapshots, _ -> true, now).map(SnapshotName::time);
+        Instant outdated = newest.orElse(Instant.EPOCH).minus(SnapshotPolicy.CLOCK_SKEW);
+        return lastRestore
+                .filter(restore -> restore.at().isAfter(outdated))
+                .map(restore -> new Reached(Math.max(highest, restore.index()), restore.at()))
+                .orElseGet(() -> new Reached(highest, newest.orElse(now)));
     }
 }

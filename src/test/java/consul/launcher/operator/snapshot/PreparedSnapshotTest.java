@@ -14,7 +14,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +36,7 @@ final class PreparedSnapshotTest {
 
     private static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
     private static final SnapshotName NAME = name(NOW.minusSeconds(600), 1352);
-    private static final long INDEX = RestoreIndex.of(NAME, NOW);
+    private static final long INDEX = 3_000_000_000_000L;
 
     private static final List<Integer> OTHER_KINDS = List.of(0, 5, 16, 17, 42, 64, 0x80 + 40);
 
@@ -110,42 +109,10 @@ final class PreparedSnapshotTest {
 
         SnapshotException failure = assertThrows(
                 SnapshotException.class,
-                () -> PreparedSnapshot.of(NAME, stored, directory.resolve("missing/copy"), NOW, log.log()));
+                () -> PreparedSnapshot.of(NAME, stored, directory.resolve("missing/copy"), INDEX, log.log()));
 
         assertTrue(failure.getMessage().contains("set TMPDIR"), failure::getMessage);
         assertFalse(failure.isDamaged());
-    }
-
-    /// The cluster writes 50,000 entries a second, and is restored from any earlier snapshot, again and again.
-    @Test
-    void putsTheIndexAheadOfAnyThatTheClusterHasReached() {
-        Random random = new Random(1);
-        List<SnapshotName> snapshots = new ArrayList<>();
-        Instant now = NOW;
-        long index = 1;
-        for (int restore = 0; restore < 1000; restore++) {
-            snapshots.add(name(now, index));
-            int seconds = 1 + random.nextInt(1 << random.nextInt(20));
-            now = now.plusSeconds(seconds);
-            long reached = index + 50_000L * seconds;
-
-            index = RestoreIndex.of(snapshots.get(random.nextInt(snapshots.size())), now);
-
-            assertTrue(index > reached, "restore " + restore);
-        }
-    }
-
-    @Test
-    void keepsTheIndexExactInJsonForCenturies() {
-        assertTrue(RestoreIndex.of(NAME, NOW.plus(Duration.ofDays(200 * 365))) < (1L << 53) / 10);
-    }
-
-    @Test
-    void raisesTheIndexOfASnapshotThatIsAheadOfTheClock() {
-        SnapshotName ahead = name(NOW, 2 * INDEX);
-
-        assertTrue(RestoreIndex.of(ahead, Instant.EPOCH) > ahead.index());
-        assertTrue(RestoreIndex.of(ahead, NOW.plusSeconds(10)) > ahead.index() + 500_000);
     }
 
     private void assertLeftAsItIs(Path stored, String cause) throws IOException {
@@ -159,7 +126,7 @@ final class PreparedSnapshotTest {
     }
 
     private PreparedSnapshot prepare(Path stored) throws IOException {
-        return PreparedSnapshot.of(NAME, stored, directory.resolve("copy"), NOW, log.log());
+        return PreparedSnapshot.of(NAME, stored, directory.resolve("copy"), INDEX, log.log());
     }
 
     private static Map<String, ByteString> unpack(Path archive) throws IOException {
