@@ -18,8 +18,11 @@ import java.util.Optional;
 /// [QuorumPolicy], and has a recovery plan applied if the mode is `auto` or the user orders it.
 final class OutageWatch {
 
-    /// The time between two polls during the confirmation time. EC2's first `terminated` bounds the loss.
+    /// The time between two polls at first. EC2's first `terminated` bounds the loss.
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    /// How long the polls don't slow down. An instance can be `shutting-down` for minutes.
+    private static final Duration CLOSE_WATCH = Duration.ofMinutes(10);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE_AFTER_STOP = Duration.ofMinutes(32);
@@ -204,6 +207,10 @@ final class OutageWatch {
     }
 
     private void backOff() {
+        if (context.now().isBefore(need.since().plus(CLOSE_WATCH))) {
+            nextDecision = context.now().plus(POLL_INTERVAL);
+            return;
+        }
         nextDecision = context.now().plus(Durations.backoff(POLL_INTERVAL, LONGEST_PAUSE, fruitlessDecisions));
         fruitlessDecisions++;
     }

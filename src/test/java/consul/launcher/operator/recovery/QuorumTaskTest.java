@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -231,13 +232,31 @@ final class QuorumTaskTest {
     }
 
     @Test
-    void decidesLessAndLessOftenAndSaysTheSameOnce() {
+    void hasAPlanAsSoonAsTheProofAllowsIfEc2SaysTerminatedOnlyAfterMinutes() {
+        it.mode = RecoveryMode.ADVISE;
+        InProcessLauncher launcher = lost();
+        it.instances.put(instance("b"), State.SHUTTING_DOWN);
+        it.instances.put(instance("c"), State.SHUTTING_DOWN);
+        it.poll(launcher, 155);
+
+        it.lose();
+        Instant terminated = it.now;
+
+        assertTrue(it.pollUntil(launcher, () -> it.planned().isPresent()), it.said::toString);
+        assertEquals(33, Duration.between(terminated, it.now).toSeconds(), 3.0);
+    }
+
+    @Test
+    void decidesLessAndLessOftenAfterTenMinutesAndSaysTheSameOnce() {
         InProcessLauncher launcher = lost();
         it.instances.replaceAll((_, _) -> State.RUNNING);
         List<Instant> decided = new ArrayList<>();
         it.onEc2 = () -> decided.add(it.now);
-        it.poll(launcher, 300);
-        assertEquals(List.of(5L, 5L, 5L, 10L, 20L, 40L, 60L, 60L, 60L), Outage.pauses(decided));
+        it.poll(launcher, 900);
+
+        List<Long> pauses = new ArrayList<>(Collections.nCopies(121, 5L));
+        pauses.addAll(List.of(10L, 20L, 40L, 60L, 60L, 60L));
+        assertEquals(pauses, Outage.pauses(decided));
         assertEquals(1, it.said.count("recovery blocked: "), it.said::toString);
 
         it.leader(address("b"));
