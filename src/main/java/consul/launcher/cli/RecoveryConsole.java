@@ -19,10 +19,19 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /// Carries out `recovery status`, `recovery plan` and `recovery apply`. Each method returns the exit code.
 final class RecoveryConsole {
+
+    /// How long `apply` waits for a plan to come back. ECS needs a minute or two to replace a task, and the operator
+    /// may notice that a minute later.
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     enum Confirmation {
         ASK,
@@ -61,10 +70,14 @@ final class RecoveryConsole {
         return inDataDirectory(() -> order(confirmedPlan(wanted, confirmation)));
     }
 
-    private ApplyOrder confirmedPlan(ApplyOrder wanted, Confirmation confirmation) throws IOException {
+    private ApplyOrder confirmedPlan(ApplyOrder wanted, Confirmation confirmation)
+            throws IOException, InterruptedException {
         Optional<String> unwatched = whyUnwatched();
         if (unwatched.isPresent()) {
             throw failure(unwatched.get());
+        }
+        if (!wanted.hash().isEmpty()) {
+            awaitAnswers(wanted.hash(), context.clock().instant().plus(LONGEST_WAIT));
         }
         Optional<OutageReport> report = OutageReport.read(files);
         String plan = report.flatMap(OutageReport::plan).orElse("");
@@ -102,8 +115,7 @@ final class RecoveryConsole {
 
     private int order(ApplyOrder wanted) throws IOException, InterruptedException {
         String plan = wanted.hash();
-        ApplyOrderHandler order = new ApplyOrderHandler(files, context.clock(), Thread::sleep, this::launcherRuns);
-        ApplyProgress result = order.give(wanted, this::showProgress);
+        ApplyProgress result = orderUntilDecided(wanted);
         return switch (result.stage()) {
             case VERIFIED -> context.print("plan " + plan + " is applied and verified\n");
             case STARTED ->
@@ -112,6 +124,39 @@ final class RecoveryConsole {
                         + " voter: apply it there too\n");
             case ORDERED, ACCEPTED, FAILED -> throw failure("plan " + plan + " did not succeed: " + result.reason());
         };
+    }
+
+    /// Repeats an order that the operator has refused for lack of an answer. The operator checks each order anew.
+    private ApplyProgress orderUntilDecided(ApplyOrder wanted) throws IOException, InterruptedException {
+        ApplyOrderHandler handler = new ApplyOrderHandler(files, context.clock(), Thread::sleep, this::launcherRuns);
+        Instant end = context.clock().instant().plus(LONGEST_WAIT);
+        ApplyProgress result = handler.give(wanted, this::showProgress);
+        while (result.stage() == ApplyProgress.Stage.FAILED && reasonToWait(end).isPresent()) {
+            awaitAnswers(wanted.hash(), end);
+            result = handler.give(wanted, this::showProgress);
+        }
+        return result;
+    }
+
+    /// Waits while the recovery lacks only an answer, and prints each new reason.
+    private void awaitAnswers(String hash, Instant end) throws IOException, InterruptedException {
+        Set<String> printed = new HashSet<>();
+        Optional<String> reason = reasonToWait(end);
+        while (reason.isPresent()) {
+            if (printed.add(reason.get())) {
+                context.print(reason.get() + "\nwaiting up to " + LONGEST_WAIT.toMinutes() + " minutes for plan " + hash
+                        + " to come back\n");
+            }
+            Thread.sleep(POLL_INTERVAL);
+            reason = reasonToWait(end);
+        }
+    }
+
+    private Optional<String> reasonToWait(Instant end) throws IOException {
+        if (context.clock().instant().isAfter(end) || !launcherRuns()) {
+            return Optional.empty();
+        }
+        return OutageReport.read(files).filter(OutageReport::awaitsAnswer).map(OutageReport::text);
     }
 
     private void showProgress(ApplyProgress.Stage stage) {

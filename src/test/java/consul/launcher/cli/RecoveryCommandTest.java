@@ -1,21 +1,27 @@
 package consul.launcher.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.host.container.DataDirectoryLock;
+import consul.launcher.operator.recovery.ApplyProgress;
+import consul.launcher.operator.recovery.ApplyProgress.Stage;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RecoveryCommandTest {
 
     private static final String HASH = "0123456789ab";
+    private static final String SILENT =
+            "recovery blocked: an instance that could hold raft state did not answer: i-0000000d";
+    private static final String WAITING = "waiting up to";
 
     @TempDir
     private Path data;
@@ -174,10 +183,94 @@ final class RecoveryCommandTest {
         out.assertHas("plan " + HASH + " is applied here");
     }
 
+    @Test
+    void waitsForTheNamedPlanWhileAnInstanceIsSilent() throws IOException {
+        report(SILENT);
+        meanwhile(() -> {
+            if (out.has(WAITING)) {
+                plan();
+                answerOrder(Stage.VERIFIED);
+            }
+        });
+
+        assertEquals(0, run("", "apply --yes " + HASH), err::toString);
+        out.assertHas(SILENT);
+        assertEquals(1, out.count(WAITING));
+    }
+
+    @Test
+    void ordersThePlanAgainIfAnInstanceWasSilentAtTheOperatorsCheck() throws IOException {
+        plan();
+        meanwhile(() -> {
+            if (out.has(WAITING)) {
+                plan();
+                answerOrder(Stage.VERIFIED);
+            } else if (Files.exists(order())) {
+                report(SILENT);
+                answerOrder(Stage.FAILED);
+            }
+        });
+
+        assertEquals(0, run(HASH + "\n", "apply"), err::toString);
+        out.assertHas("is applied and verified");
+    }
+
+    @Test
+    void appliesNoOtherPlanThanTheOneThatItWaitedFor() throws IOException {
+        report(SILENT);
+        meanwhile(() -> {
+            if (out.has(WAITING)) {
+                plan();
+            }
+        });
+
+        assertEquals(1, run("", "apply --yes ba9876543210"));
+        err.assertHas("the plan is now " + HASH);
+        assertFalse(Files.exists(order()));
+    }
+
+    @Test
+    void givesUpIfTheInstanceStaysSilent() throws IOException {
+        report(SILENT);
+        line.clock = () -> Instant.EPOCH.plusSeconds(seconds.addAndGet(60));
+
+        assertEquals(1, run("", "apply --yes " + HASH));
+        out.assertHas(WAITING);
+        err.assertHas("there is no plan to apply");
+        assertFalse(Files.exists(order()));
+    }
+
+    @Test
+    void waitsNeitherForAnUnnamedPlanNorForWhatNeedsAPerson() throws IOException {
+        report(SILENT);
+        assertEquals(1, run("", "apply --yes"));
+
+        report("recovery blocked: there is a raft/peers.json that the launcher did not write");
+        assertEquals(1, run("", "apply --yes " + HASH));
+        assertFalse(out.has(WAITING), out::toString);
+    }
+
+    /// Plays the operator whenever the command asks the clock.
+    private void meanwhile(Executable operator) {
+        InstantSource clock = line.clock;
+        line.clock = () -> {
+            assertDoesNotThrow(operator);
+            return clock.instant();
+        };
+    }
+
+    private void answerOrder(Stage result) throws IOException {
+        if (Files.deleteIfExists(order())) {
+            new ApplyProgress(HASH, result, "").write(new LauncherFiles(data));
+        }
+    }
+
     private void plan() throws IOException {
-        Files.writeString(
-                data.resolve("launcher/report"),
-                "2026-11-22T12:00:00Z\nplan\nBy hand: consul-launcher recovery apply " + HASH + " on i-0000000a\n");
+        report("plan\nBy hand: consul-launcher recovery apply " + HASH + " on i-0000000a");
+    }
+
+    private void report(String decision) throws IOException {
+        Files.writeString(data.resolve("launcher/report"), "2026-11-22T12:00:00Z\n" + decision + "\n");
     }
 
     private Path order() {

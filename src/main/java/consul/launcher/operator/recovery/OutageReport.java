@@ -8,6 +8,7 @@ import consul.launcher.common.json.JsonException;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +36,10 @@ public record OutageReport(
 
     private static final Pattern EARLIER_PLAN = Pattern.compile("By hand: consul-launcher recovery apply (\\S{12})");
 
+    /// The obstacles that come and go without a person, as while ECS replaces the task of a new server.
+    private static final List<BlockedReason> TEMPORARY = List.of(
+            BlockedReason.NO_ANSWER, BlockedReason.NO_LOCAL_ANSWER, BlockedReason.EC2, BlockedReason.PROOF_INCOMPLETE);
+
     public OutageReport {
         // The hash becomes part of file names, and Consul's user may write the report.
         plan = plan.filter(HASH.asMatchPredicate());
@@ -51,6 +56,11 @@ public record OutageReport(
         } catch (JsonException | DateTimeException e) {
             throw new IOException(files.path(LauncherFiles.REPORT) + " is damaged", e);
         }
+    }
+
+    /// Whether the recovery lacks only an answer of an agent or of EC2, so that a plan may come back by itself.
+    public boolean awaitsAnswer() {
+        return plan.isEmpty() && TEMPORARY.stream().map(BlockedReason::what).anyMatch(text::contains);
     }
 
     void write(LauncherFiles files) throws IOException {
