@@ -30,6 +30,7 @@ import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ClusterStatus.Clients;
 import consul.launcher.watch.status.ClusterStatus.Question;
 import consul.launcher.watch.status.ForeignServers;
+import consul.launcher.watch.status.MinQuorum;
 import consul.launcher.watch.status.ServerTable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,14 +104,17 @@ final class StatusSurvey {
     private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe) {
         var pendingRestore = deadline.ask(() -> new ApiAnswer.Ok<>(probe.waitsForRestore()));
         var pendingTolerance = deadline.ask(() -> new ApiAnswer.Ok<>(probe.failureTolerance()));
+        var pendingMinQuorum = deadline.ask(() -> new ApiAnswer.Ok<>(probe.excessMinQuorum()));
         ApiAnswer<Boolean> restore = pendingRestore.join();
         ApiAnswer<Optional<Integer>> tolerance = pendingTolerance.join();
+        ApiAnswer<Optional<MinQuorum>> minQuorum = pendingMinQuorum.join();
         noteIfLate(Question.RESTORE, restore.isLate());
-        noteIfLate(Question.TOLERANCE, tolerance.isLate());
+        noteIfLate(Question.TOLERANCE, tolerance.isLate() || minQuorum.isLate());
         return probe.withLeader(
                 restore.toOptional().orElse(false),
                 tolerance.toOptional().orElse(Optional.empty()),
-                /* snapshotOverdue= */ Optional.empty());
+                /* snapshotOverdue= */ Optional.empty(),
+                minQuorum.toOptional().orElse(Optional.empty()));
     }
 
     private void noteIfLate(Question question, boolean isLate) {

@@ -91,6 +91,21 @@ final class MinQuorumConsulIT {
         followDoctor(server, 3, "warning");
     }
 
+    @Test
+    void hasStatusGiveTheCommandIfThreeServersKeepTheValueOfFive() {
+        LocalAgent server = form("127.1.13.", 3, "").getFirst();
+        runConsul(server, "operator autopilot set-config -min-quorum=5");
+
+        String said = LocalCluster.value(
+                () -> "a finding in " + cluster.ask(server, "status"),
+                () -> Optional.of(cluster.ask(server, "status").stdout()).filter(REMEDY.asPredicate()));
+        Matcher remedy = REMEDY.matcher(said);
+        assertTrue(remedy.find(), said);
+
+        runConsul(server, remedy.group(1));
+        assertFalse(cluster.ask(server, "status").stdout().contains("min_quorum"));
+    }
+
     /// Runs the command that `doctor` gives a server of a cluster of this size.
     private void followDoctor(LocalAgent server, int size, String level) {
         String doctor = "BOOTSTRAP_EXPECT=" + size + " consul-launcher doctor agent";

@@ -4,9 +4,9 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.watch.status.MinQuorum;
 
-/// Checks autopilot's `min_quorum` in a running cluster. Only a cluster's first leader takes it from its configuration,
-/// so it is outdated after an upgrade, a change of the cluster's size, or a restore.
+/// Checks the cluster's [MinQuorum].
 record AutopilotExam(ConsulClient agent, DoctorReport report) {
 
     private static final String TOPIC = "autopilot";
@@ -20,11 +20,11 @@ record AutopilotExam(ConsulClient agent, DoctorReport report) {
             return;
         }
         int wanted = Math.min(size, explicit.minQuorum().orElse(size));
-        String remedy = "run 'consul operator autopilot set-config -min-quorum=" + wanted
-                + "' with a token that has operator = \"write\"";
-        String found = "min_quorum is " + actual + " in a cluster of " + size;
-        if (actual > size) {
-            report.problem(TOPIC, found + ", so a dead server stays a voter beside its replacement", remedy);
+        String remedy = MinQuorum.remedy(wanted);
+        MinQuorum minQuorum = new MinQuorum(actual, size);
+        String found = minQuorum.describe();
+        if (minQuorum.isTooHigh()) {
+            report.problem(TOPIC, found, remedy);
         } else if (actual < wanted && size >= AgentDefinition.SMALLEST_REDUNDANT_CLUSTER) {
             report.warning(TOPIC, found + ", so a server that is cut off for seconds loses its vote: " + remedy);
         } else {

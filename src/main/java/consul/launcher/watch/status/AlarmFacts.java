@@ -12,20 +12,22 @@ import java.util.Optional;
 /// @param snapshotOverdue only the leader reports this
 /// @param certificateDays the days until the servers' certificate or its CA expires; negative afterwards
 /// @param diskPercent the used share of the data directory's disk
+/// @param excessMinQuorum autopilot's setting, if it waits for an administrator to lower it
 public record AlarmFacts(
         boolean hasLeader,
         boolean waitsForDecision,
         Optional<Integer> failureTolerance,
         Optional<Boolean> snapshotOverdue,
         Optional<Long> certificateDays,
-        Optional<Integer> diskPercent) {
+        Optional<Integer> diskPercent,
+        Optional<MinQuorum> excessMinQuorum) {
 
     /// The fields of the status line. They are numbers, because metric filters need numbers. The templates rely on
     /// their names.
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("leader", number(hasLeader));
-        figures.put("waiting", number(waitsForDecision));
+        figures.put("waiting", number(waitsForDecision || excessMinQuorum.isPresent()));
         failureTolerance.ifPresent(count -> figures.put("tolerance", count.longValue()));
         snapshotOverdue.ifPresent(overdue -> figures.put("snapshot_overdue", number(overdue)));
         certificateDays.ifPresent(days -> figures.put("certificate_days", days));

@@ -39,14 +39,23 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
             return withoutLeader();
         }
         Optional<Boolean> overdue = setup.asksForSnapshots() ? snapshotOverdue() : Optional.empty();
-        return withLeader(waitsForRestore(), failureTolerance(), overdue);
+        return withLeader(waitsForRestore(), failureTolerance(), overdue, excessMinQuorum());
     }
 
     /// The facts for an agent that has a leader, from the given answers and local files. Makes no request.
     public AlarmFacts withLeader(
-            boolean waitsForRestore, Optional<Integer> tolerance, Optional<Boolean> snapshotOverdue) {
+            boolean waitsForRestore,
+            Optional<Integer> tolerance,
+            Optional<Boolean> snapshotOverdue,
+            Optional<MinQuorum> excessMinQuorum) {
         return new AlarmFacts(
-                /* hasLeader= */ true, waitsForRestore, tolerance, snapshotOverdue, certificateDays(), diskPercent());
+                /* hasLeader= */ true,
+                waitsForRestore,
+                tolerance,
+                snapshotOverdue,
+                certificateDays(),
+                diskPercent(),
+                excessMinQuorum);
     }
 
     /// Needs a leader.
@@ -62,7 +71,8 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
                 Optional.empty(),
                 Optional.empty(),
                 certificateDays(),
-                diskPercent());
+                diskPercent(),
+                Optional.empty());
     }
 
     /// Whether the leader's last snapshot round has failed; empty if no snapshots are taken, or the result can't be
@@ -87,14 +97,37 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
 
     /// Needs a leader.
     public Optional<Integer> failureTolerance() {
-        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
-        List<AutopilotServer> voters =
-                servers.stream().filter(AutopilotServer::voter).toList();
+        List<AutopilotServer> voters = voters();
         if (voters.isEmpty()) {
             return Optional.empty();
         }
         int healthy = (int) voters.stream().filter(AutopilotServer::healthy).count();
         return Optional.of(Math.max(0, healthy - Quorum.of(voters.size())));
+    }
+
+    /// Empty while the cluster has as many voters as the setting says, since it may run more servers than it expects.
+    /// Needs a leader.
+    public Optional<MinQuorum> excessMinQuorum() {
+        int size = setup.settings().agent().bootstrapExpect().orElse(0);
+        if (size == 0 || !setup.isServer()) {
+            return Optional.empty();
+        }
+        return agent.minQuorum()
+                .toOptional()
+                .map(value -> new MinQuorum(value, size))
+                .filter(MinQuorum::isTooHigh)
+                .filter(this::exceedsVoters);
+    }
+
+    private boolean exceedsVoters(MinQuorum minQuorum) {
+        List<AutopilotServer> voters = voters();
+        return !voters.isEmpty() && minQuorum.value() > voters.size();
+    }
+
+    /// None if autopilot can't be asked.
+    private List<AutopilotServer> voters() {
+        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
+        return servers.stream().filter(AutopilotServer::voter).toList();
     }
 
     /// If the leader can't read when the next snapshot is due, it counts as overdue: that leader can't take a snapshot

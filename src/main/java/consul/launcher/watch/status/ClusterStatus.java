@@ -131,6 +131,7 @@ public record ClusterStatus(
         facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
             ofTolerance().ifPresent(found::add);
+            facts.excessMinQuorum().map(ClusterStatus::ofMinQuorum).ifPresent(found::add);
             ofRecovery().ifPresent(found::add);
         }
         variablesWithoutEffect.ifPresent(text -> found.add(warning(text, "not-working")));
@@ -172,6 +173,10 @@ public record ClusterStatus(
         return days < FEWEST_CERTIFICATE_DAYS
                 ? Optional.of(warning("the certificate expires soon", "certificate"))
                 : Optional.empty();
+    }
+
+    private static Finding ofMinQuorum(MinQuorum excess) {
+        return warning(excess.describe() + ": " + MinQuorum.remedy(excess.size()), "waiting");
     }
 
     private Optional<Finding> ofTolerance() {

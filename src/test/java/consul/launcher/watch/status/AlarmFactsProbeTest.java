@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,19 @@ final class AlarmFactsProbeTest {
         agent.configuration = configuration;
 
         assertEquals(Optional.ofNullable(tolerance), probe().read().failureTolerance());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 3, 3, 1", "5, 3, 4, 1", "3, 3, 3, 0", "0, 3, 3, 0", "5, 3, 5, 0", "5, 5, 4, 0", "5, '', 4, 0"})
+    void raisesTheAlarmWaitingIfMinQuorumIsAboveTheExpectedServersAndTheVoters(
+            int minQuorum, String expected, int voters, long waiting) {
+        variables.put("BOOTSTRAP_EXPECT", expected);
+        agent.keys.put("/v1/operator/autopilot/configuration", "{\"MinQuorum\": " + minQuorum + "}");
+        agent.configuration = IntStream.range(0, voters)
+                .mapToObj(i -> new RaftServer("id-" + i, "10.0.0." + i + ":8300", true))
+                .toList();
+
+        assertEquals(waiting, probe().read().figures().get("waiting"));
     }
 
     @Test
@@ -166,9 +180,10 @@ final class AlarmFactsProbeTest {
 
     @Test
     void writesEachKnownFactAsANumberUnderTheNameThatTheTemplatesUse() {
-        var known = new AlarmFacts(true, false, Optional.of(2), Optional.of(true), Optional.of(-3L), Optional.of(40));
-        var unknown =
-                new AlarmFacts(false, true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        var known = new AlarmFacts(
+                true, false, Optional.of(2), Optional.of(true), Optional.of(-3L), Optional.of(40), Optional.empty());
+        var unknown = new AlarmFacts(
+                false, true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
         assertEquals(
                 "{leader=1, waiting=0, tolerance=2, snapshot_overdue=1, certificate_days=-3, disk_percent=40}",

@@ -34,6 +34,7 @@ final class ClusterFindingsTest {
     private List<ServerTable.Row> servers = List.of(answering("a"), answering("b"), answering("c"));
     private Optional<ClusterStatus.Clients> clients = Optional.of(new ClusterStatus.Clients(0, 0));
     private Optional<String> variablesWithoutEffect = Optional.empty();
+    private Optional<MinQuorum> excessMinQuorum = Optional.empty();
     private Optional<String> agentFailure = Optional.empty();
     private Optional<String> otherCluster = Optional.empty();
 
@@ -58,6 +59,13 @@ final class ClusterFindingsTest {
         variablesWithoutEffect = Optional.of("CONSUL_SNAPSHOT_URL");
 
         assertFindings(Level.WARNING, "not-working");
+    }
+
+    @Test
+    void warnsOfAMinQuorumThatIsTooHighBeforeAnyServerHasFailed() {
+        excessMinQuorum = Optional.of(new MinQuorum(5, 3));
+
+        assertFindings(Level.WARNING, "waiting");
     }
 
     @Test
@@ -143,7 +151,13 @@ final class ClusterFindingsTest {
     private ClusterStatus status() {
         Stream.of(Protection.values()).forEach(each -> states.putIfAbsent(each, new ProtectionState(Kind.ON, "")));
         var facts = new AlarmFacts(
-                true, waits, Optional.of(tolerance), Optional.empty(), Optional.of(certificateDays), Optional.of(10));
+                true,
+                waits,
+                Optional.of(tolerance),
+                Optional.empty(),
+                Optional.of(certificateDays),
+                Optional.of(10),
+                excessMinQuorum);
         return new ClusterStatus(
                 facts,
                 new ServerTable(servers),

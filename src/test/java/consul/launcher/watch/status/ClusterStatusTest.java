@@ -51,7 +51,8 @@ final class ClusterStatusTest {
                 Optional.ofNullable(tolerance),
                 Optional.empty(),
                 Optional.ofNullable(days),
-                Optional.ofNullable(disk));
+                Optional.ofNullable(disk),
+                Optional.empty());
         var servers = new ServerTable(
                 zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
 
@@ -93,7 +94,8 @@ final class ClusterStatusTest {
 
     /// Of a cluster whose leader says that it tolerates a failure.
     private static List<String> textsOf(String zones, ProtectionState recovery) {
-        var facts = new AlarmFacts(true, false, Optional.of(1), Optional.empty(), Optional.empty(), Optional.of(10));
+        var facts = new AlarmFacts(
+                true, false, Optional.of(1), Optional.empty(), Optional.empty(), Optional.of(10), Optional.empty());
         var servers = new ServerTable(
                 zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
         var status = status(facts, servers, recovery);
