@@ -81,8 +81,8 @@ final class BootstrapWatch {
 
     /// Only an answer of EC2 or of an instance is missing, so a long pause would prolong the outage.
     private void watchClosely(Step step) {
-        if (context.now().isBefore(step.need().since().plus(Duration.ofMinutes(10)))) {
-            nextPoll = Collections.min(List.of(nextPoll, context.now().plus(Duration.ofSeconds(5))));
+        if (context.now().isBefore(step.need().since().plus(OutageWatch.CLOSE_WATCH))) {
+            nextPoll = Collections.min(List.of(nextPoll, context.now().plus(OutageWatch.POLL_INTERVAL)));
         }
     }
 

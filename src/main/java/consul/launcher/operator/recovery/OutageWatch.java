@@ -19,10 +19,10 @@ import java.util.Optional;
 final class OutageWatch {
 
     /// The time between two polls at first. EC2's first `terminated` bounds the loss.
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     /// How long the polls don't slow down. An instance can be `shutting-down` for minutes.
-    private static final Duration CLOSE_WATCH = Duration.ofMinutes(10);
+    static final Duration CLOSE_WATCH = Duration.ofMinutes(10);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE_AFTER_STOP = Duration.ofMinutes(32);
