@@ -22,12 +22,16 @@
         <!-- source and target, not release: sun.misc.Signal is outside of what "release" lets through. -->
         <maven.compiler.source>25</maven.compiler.source>
         <maven.compiler.target>25</maven.compiler.target>
+        <!-- In spite of its name, this compiles all files after any change. -->
+        <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
         <!-- A range: the toolchain selection doesn't understand a bare "25". -->
         <jdk.toolchain>[25,26)</jdk.toolchain>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- The same sources give the same jar. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+        <!-- The profile lint has classes of its own, so that it takes no unchecked ones for current. -->
+        <classes.parent>${project.build.directory}</classes.parent>
         <!-- What runs: the jar, its libraries, the starter. bin/ and the image take it from here. -->
         <launcher.directory>${project.build.directory}/launcher</launcher.directory>
         <!-- Leaves out that directory's Java runtime and AOT caches. The image has its own. -->
@@ -54,6 +58,8 @@
         <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
 
         <surefire.version>3.6.1</surefire.version>
+        <!-- The tags of the tests that are left out; see bin/test. -->
+        <excludedGroups>slow,nightly</excludedGroups>
         <!-- Classes side by side. With more, the clusters of real Consul lose their leaders on two cores. -->
         <it.parallelism>3</it.parallelism>
         <!-- Tests call libc through the foreign function API, as the launcher does. -->
@@ -220,6 +226,8 @@
 
     <build>
         <finalName>consul-launcher</finalName>
+        <outputDirectory>${classes.parent}/classes</outputDirectory>
+        <testOutputDirectory>${classes.parent}/test-classes</testOutputDirectory>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -308,36 +316,10 @@
                         <arg>-Xlint:all,-classfile,-processing</arg>
                         <arg>-Werror</arg>
                         <arg>-XDignore.symbol.file</arg>
-                        <arg>-XDcompilePolicy=simple</arg>
-                        <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                        <!-- Off: a doc comment may be its @param alone; the other way to split a string needs Guava. -->
-                        <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=consul.launcher -XepOpt:NullAway:JSpecifyMode=true</arg>
                         <!-- The compiler ends before the JVM's second JIT compiler pays off. -->
                         <arg>-J-XX:TieredStopAtLevel=1</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                        <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                        <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                        <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                        <arg>-J-XX:+UseSerialGC</arg>
                     </compilerArgs>
-                    <annotationProcessorPaths>
-                        <path>
-                            <groupId>com.google.errorprone</groupId>
-                            <artifactId>error_prone_core</artifactId>
-                            <version>${error-prone.version}</version>
-                        </path>
-                        <path>
-                            <groupId>com.uber.nullaway</groupId>
-                            <artifactId>nullaway</artifactId>
-                            <version>${nullaway.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
                 </configuration>
             </plugin>
             <plugin>
@@ -424,6 +406,25 @@
                             <target>
                                 <mkdir dir="${project.build.directory}"/>
                                 <touch file="${project.build.directory}/launcher.building"/>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <!-- The profile some-tests leaves classes that look current, but may hold another's old constants. -->
+                    <execution>
+                        <id>partly-compiled</id>
+                        <phase>initialize</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target xmlns:if="ant:if" xmlns:unless="ant:unless">
+                                <property name="whole" value="${maven.compiler.useIncrementalCompilation}"/>
+                                <property name="mark" value="${classes.parent}/partly-compiled"/>
+                                <available if:true="${whole}" file="${mark}" property="outdated"/>
+                                <delete if:set="outdated" dir="${project.build.outputDirectory}"/>
+                                <delete if:set="outdated" dir="${project.build.testOutputDirectory}"/>
+                                <delete if:set="outdated" file="${mark}"/>
+                                <touch unless:true="${whole}" file="${mark}" mkdirs="true"/>
                             </target>
                         </configuration>
                     </execution>
@@ -666,6 +667,81 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- With -Dtest=…, only changed files are compiled, and not those that use them. -->
+            <id>some-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+                <enforcer.skip>true</enforcer.skip>
+                <excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- With -Dit.test=…, no unit test runs unless -Dtest names it, and the jar is compiled whole. -->
+            <id>some-integration-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
+                <test>NoSuchTest</test>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+                <excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Error Prone and NullAway, which make the compiler five times slower: mvn -Plint test-compile -->
+            <id>lint</id>
+            <properties>
+                <classes.parent>${project.build.directory}/lint</classes.parent>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                <!-- Off: a doc comment may be its @param alone; the other way to split a string needs Guava. -->
+                                <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=consul.launcher -XepOpt:NullAway:JSpecifyMode=true</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${error-prone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- For a registry, from a base that is a manifest list of both. -->
             <id>multi-arch</id>
