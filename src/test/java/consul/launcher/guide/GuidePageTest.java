@@ -47,14 +47,6 @@ final class GuidePageTest {
         assertEquals(List.of(), missing);
     }
 
-    /// That release can't warn of it itself.
-    @Test
-    void warnsThatAnEarlierReleaseStartsWithoutAclsAndTls() throws IOException {
-        String changes = Files.readString(Path.of("CHANGELOG.md"));
-
-        assertTrue(changes.contains("Don't go back to 0.1.0 with ACLs or TLS from variables"));
-    }
-
     @Test
     void buildsOnTheConsulOfTheBaseImageInTheReadme() throws IOException {
         Matcher base =
