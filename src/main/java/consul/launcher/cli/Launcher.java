@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.log.StackTrace;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.launch.RunCommand;
@@ -35,7 +36,7 @@ final class Launcher {
                 log.error(limit.get());
                 return LaunchException.UNAVAILABLE;
             }
-            log.error("internal error, please report it: " + bug(e));
+            log.error("internal error, please report it: " + StackTrace.of(e));
             return LaunchException.INTERNAL;
         }
     }
@@ -70,10 +71,5 @@ final class Launcher {
     private static LaunchException usageError(String what) {
         return new LaunchException(
                 LaunchException.USAGE, what + ": see consul-launcher help; to run Consul: consul-launcher run agent …");
-    }
-
-    private static String bug(Throwable error) {
-        StackTraceElement[] trace = error.getStackTrace();
-        return error + (trace.length == 0 ? "" : " at " + trace[0]);
     }
 }

@@ -1,8 +1,13 @@
 package consul.launcher.common.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import consul.launcher.testkit.RecordedLog;
+import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
 class LogTest {
@@ -20,6 +25,27 @@ class LogTest {
                 [WARN]  launcher: b
                 [ERROR] launcher: c
                 """, written.toString());
+    }
+
+    @Test
+    void showsABugsCausesAndOurFramesWithLineNumbers() {
+        log.guard("testing", () -> {
+            throw new IllegalStateException(
+                    assertThrows(NoSuchElementException.class, () -> List.of().getFirst()));
+        });
+
+        String frame = " at .*LogTest\\.java:\\d+.*";
+        assertLinesMatch(
+                List.of(".*IllegalStateException" + frame + "caused by java.util.NoSuchElementException" + frame),
+                written.toString().lines().toList());
+    }
+
+    @Test
+    void showsNoMessageOfABugThatMayQuoteASecret() {
+        log.bug("testing", new IllegalStateException(new NumberFormatException("For input string: hunter2")));
+
+        written.assertHas("NumberFormatException");
+        assertFalse(written.has("hunter2"), written::toString);
     }
 
     @Test

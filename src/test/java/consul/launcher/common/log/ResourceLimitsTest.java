@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The texts are those of JDK 25.
+/// The texts are those of JDK 25, glibc and musl.
 final class ResourceLimitsTest {
 
     /// The device that is always full.
@@ -23,6 +23,7 @@ final class ResourceLimitsTest {
     @ValueSource(
             strings = {
                 "/proc/self/fd: Too many open files",
+                "/proc/self/fd: No file descriptors available",
                 "Cannot run program \"setsid\": Bad file descriptor, error: 24 (Too many open files) ",
             })
     void namesTheLimitOnOpenFiles(String message) {
@@ -44,6 +45,7 @@ final class ResourceLimitsTest {
     void namesAFullDisk() {
         assertTold("the disk is full", assertThrows(IOException.class, () -> Files.write(FULL, new byte[1])));
         assertTold("the disk is full", new FileSystemException("/consul/config", null, "Disk quota exceeded"));
+        assertTold("the disk is full", new FileSystemException("/consul/config", null, "Quota exceeded"));
     }
 
     @Test
