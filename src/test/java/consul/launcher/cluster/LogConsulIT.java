@@ -6,15 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.mockec2.Api;
+import consul.launcher.testkit.AwsIsolation;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +53,7 @@ final class LogConsulIT {
         Path files = Files.createDirectories(directory.resolve(server.id()).resolve("data/launcher"));
         Files.writeString(files.resolve("owner"), "i-0bb00000000000032\n");
 
-        LocalAgent agent = cluster.start(server, Map.of(), "-log-json");
+        LocalAgent agent = cluster.start(server, Map.of("CONSUL_LAUNCHER_DEBUG", "true"), "-log-json");
         awaitLog(agent, "was written by i-0bb00000000000032");
         agent.stop();
 
@@ -64,6 +69,45 @@ final class LogConsulIT {
         agent.stop();
 
         assertOnlyJson(agent);
+    }
+
+    @Test
+    void showsEachRequestButNoSecretAtTheDebugLevel() {
+        Map<String, String> secrets = ClusterSecrets.all(cluster);
+        Map<String, String> variables = cluster.variables(FAST, List.of(address));
+        variables.putAll(secrets);
+        variables.keySet().removeAll(Set.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"));
+        variables.put("CONSUL_LAUNCHER_DEBUG", "true");
+        variables.put("CONSUL_SNAPSHOT_URL", "s3://bucket/consul");
+        variables.put("AWS_ENDPOINT_URL_S3", AwsIsolation.DEAD_END);
+
+        LocalAgent agent = ClusterSecrets.startServer(cluster, server, variables);
+        for (String request : List.of(
+                "PUT http://.*/latest/api/token came back: 200",
+                "credentials of the instance profile .* came back: ok",
+                "POST http://.* DescribeInstances came back: 200",
+                "GET http://127.0.0.1:1/bucket.* came back: Connection refused",
+                "PUT http.*/v1/acl/token came back: 200")) {
+            Pattern line = Pattern.compile("\\[DEBUG] launcher: " + request + ", after \\d+ ms");
+            LocalCluster.until(
+                    () -> request + " in\n" + agent.log(),
+                    () -> line.matcher(agent.log()).find());
+        }
+        agent.stop();
+
+        secrets.remove("CONSUL_ACL_POLICY");
+        List<String> hidden = new ArrayList<>(List.of("ASIAMOCK", "mock/secret", "mock-session", "Signature="));
+        hidden.addAll(cluster.ec2().sessionTokens());
+        secrets.values().stream()
+                .flatMap(String::lines)
+                .filter(line -> line.length() > 16)
+                .forEach(hidden::add);
+        String log = agent.log().replace("-", "");
+        assertEquals(
+                List.of(),
+                hidden.stream()
+                        .filter(secret -> log.contains(secret.replace("-", "")))
+                        .toList());
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -150,6 +151,11 @@ public final class Ec2Mock implements AutoCloseable {
 
     public boolean has(String instance) {
         return instances.containsKey(instance);
+    }
+
+    /// The tokens of IMDSv2 that it has given out.
+    public Set<String> sessionTokens() {
+        return Set.copyOf(tokens.keySet());
     }
 
     /// Every call since the start.

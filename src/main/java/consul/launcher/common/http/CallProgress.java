@@ -3,6 +3,7 @@ package consul.launcher.common.http;
 import consul.launcher.common.http.HttpException.Kind;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ProtocolException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -51,6 +52,13 @@ final class CallProgress extends EventListener {
             return new HttpException(Kind.SILENT, 0, "connected, but no answer within " + time);
         }
         return new HttpException(Kind.SILENT, status, "the body did not end in time");
+    }
+
+    /// Why a call got no response, without quoting what arrived.
+    static String describeUnanswered(IOException error) {
+        return error instanceof InterruptedIOException
+                ? "a timeout"
+                : String.valueOf(new CallProgress().failed(error).getMessage());
     }
 
     HttpException failed(IOException error) {

@@ -250,9 +250,13 @@ public final class Http {
     /// Executes a call. If a host has several addresses, okhttp throws the failure of the first. A failed TLS handshake
     /// at another address is more informative, and is thrown instead.
     public static Response execute(Call call) throws IOException {
+        RequestLog log = RequestLog.of(call.request());
         try {
-            return call.execute();
+            Response response = call.execute();
+            log.cameBack(Integer.toString(response.code()));
+            return response;
         } catch (IOException e) {
+            log.cameBack(CallProgress.describeUnanswered(e));
             for (Throwable other : e.getSuppressed()) {
                 if (other instanceof SSLException handshake) {
                     throw handshake;

@@ -65,6 +65,11 @@ public final class Log {
         return new Log(out, faults, false);
     }
 
+    /// The caller decides whether `CONSUL_LAUNCHER_DEBUG` asks for it.
+    public void debug(String message) {
+        write(Level.DEBUG, message);
+    }
+
     public void info(String message) {
         write(Level.INFO, message);
     }

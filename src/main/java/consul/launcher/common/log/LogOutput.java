@@ -46,7 +46,7 @@ final class LogOutput {
             return;
         }
         // Consul pads the shorter levels to the width of ERROR.
-        String padding = level == Level.ERROR ? "" : " ";
+        String padding = level == Level.ERROR || level == Level.DEBUG ? "" : " ";
         textLines.accept(level, padding + MODULE + ": " + message);
     }
 

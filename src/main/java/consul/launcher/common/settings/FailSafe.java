@@ -27,6 +27,7 @@ public record FailSafe(Settings settings) {
         return switch (variable.name()) {
             case "CONSUL_STOP_TIMEOUT" -> "a Consul that doesn't stop is left to the container's runtime";
             case "CONSUL_DATA_DIR_WAIT" -> "there is no wait";
+            case "CONSUL_LAUNCHER_DEBUG" -> "no request is logged";
             case "CONSUL_SERVER" -> "this agent is a client";
             case "CONSUL_UI" -> "the UI is off";
             case "CONSUL_LEAVE" -> "this agent never leaves";

@@ -131,6 +131,12 @@ public final class Variables {
                     + " launcher wants the data directory")
             .addTo(ALL);
 
+    public static final Variable<Boolean> CONSUL_LAUNCHER_DEBUG = declare(
+                    "CONSUL_LAUNCHER_DEBUG", ValueTypes.BOOLEAN, Part.CONTAINER)
+            .byDefault("false")
+            .meaning("`true`: [log each request](operations.md#debugging) to the metadata service, AWS and Consul")
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_LAUNCHER_JVM_OPTIONS = declare(
                     "CONSUL_LAUNCHER_JVM_OPTIONS", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("options for the launcher's JVM, without quotes. That JVM ignores `JAVA_TOOL_OPTIONS`, "

@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Credentials;
@@ -48,6 +50,7 @@ final class AwsHttp implements SdkHttpClient {
     static final int MAX_RESPONSE_BYTES = 4 << 20;
 
     private static final String PROXY_AUTHORIZATION = "Proxy-Authorization";
+    private static final Pattern ACTION = Pattern.compile("(?<=^Action=|&Action=)\\w++");
 
     /// What a successful response holds.
     enum Content {
@@ -158,7 +161,17 @@ final class AwsHttp implements SdkHttpClient {
                     Long.parseLong(head.firstMatchingHeader("Content-Length").orElse("-1"));
             body = streamed(request.contentStreamProvider().orElse(InputStream::nullInputStream), length);
         }
+        if (head.method() == SdkHttpMethod.POST) {
+            request.contentStreamProvider().map(AwsHttp::action).ifPresent(action -> result.tag(String.class, action));
+        }
         return result.method(head.method().name(), body).build();
+    }
+
+    /// The `Action` in the form of a query API, for the debug level.
+    private static @Nullable String action(ContentStreamProvider form) {
+        try (Scanner scanner = new Scanner(form.newStream(), StandardCharsets.UTF_8)) {
+            return scanner.findInLine(ACTION);
+        }
     }
 
     private static RequestBody streamed(ContentStreamProvider content, long length) {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.aws;
 
+import consul.launcher.common.http.RequestLog;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
@@ -75,9 +76,14 @@ record CredentialSource(String source, AwsCredentialsProvider provider) {
     /// Also called before each call of an SDK client, whose exceptions don't distinguish missing credentials from other
     /// failures.
     AwsCredentials resolve(AwsErrors errors) throws AwsException {
+        // The SDK makes these requests with its own HTTP client.
+        var log = new RequestLog("credentials of " + source);
         try {
-            return provider.resolveCredentials();
+            AwsCredentials credentials = provider.resolveCredentials();
+            log.cameBack("ok");
+            return credentials;
         } catch (RuntimeException e) {
+            log.cameBack("none");
             // The SDK has retried already. A wrong variable can lead to any kind of exception.
             throw errors.noCredentials(source, String.valueOf(e.getMessage()));
         }

@@ -22,6 +22,10 @@ import java.util.Optional;
 /// @param knownServers takes the place of the launcher's search for the servers
 public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Optional<PassedServers> knownServers) {
 
+    /// The container's variables whose wrong value doesn't stop an agent.
+    private static final List<Variable<?>> OPTIONAL =
+            List.of(Variables.CONSUL_STOP_TIMEOUT, Variables.CONSUL_DATA_DIR_WAIT, Variables.CONSUL_LAUNCHER_DEBUG);
+
     public LaunchPlanner(LauncherContext context) {
         this(context, context.metadata(), Optional.empty());
     }
@@ -46,7 +50,7 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Op
     private static void checkContainer(Settings settings, Diagnostics diagnostics) {
         for (Problem problem : settings.problems(Part.CONTAINER)) {
             Variable<?> variable = problem.variable().orElseThrow();
-            if (variable.equals(Variables.CONSUL_STOP_TIMEOUT) || variable.equals(Variables.CONSUL_DATA_DIR_WAIT)) {
+            if (OPTIONAL.contains(variable)) {
                 diagnostics.fault(problem);
             } else {
                 diagnostics.problems().add(problem);
