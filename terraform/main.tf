@@ -153,7 +153,6 @@ locals {
 }
 
 # The image that is deployed while the first instances boot. Empty for a cluster that had instances already.
-# Not the task definition: the provider fails on a circuit breaker whose change isn't known in the plan.
 resource "terraform_data" "first_boot" {
   input            = length(data.aws_instances.server.ids) == 0 ? var.image : ""
   triggers_replace = local.group_name
@@ -184,9 +183,14 @@ resource "aws_ecs_service" "server" {
   # Three tasks that find no instance trip the breaker, so only the timeout ends a deployment of the first image:
   # https://repost.aws/knowledge-center/ecs-troubleshoot-deployment-failures
   # No rollback: an older Consul may not read a newer one's data.
-  deployment_circuit_breaker {
-    enable   = var.image != terraform_data.first_boot.input
-    rollback = false
+  # The block is dynamic for an image that the plan doesn't know. The provider would plan an unknown `enable` as false.
+  dynamic "deployment_circuit_breaker" {
+    for_each = var.image == terraform_data.first_boot.input ? [false] : [true]
+
+    content {
+      enable   = deployment_circuit_breaker.value
+      rollback = false
+    }
   }
 
   placement_constraints {

@@ -62,6 +62,8 @@ class Cluster:
         self.directory = WORK / name
         self.directory.mkdir()
         self.inputs: Json = inputs | {"name": name, "image": "registry.example/consul:1"}
+        # Takes the place of the input `image`. It comes from a resource, so the plan that changes it doesn't know it.
+        self.built_image = ""
 
     def use(self, revision: str) -> None:
         self.inputs["source"] = f"../{revision}/terraform"
@@ -70,6 +72,9 @@ class Cluster:
     def run(self, command: str, *arguments: str, **changes: object) -> subprocess.CompletedProcess[str]:
         """The changes of the inputs hold for this run alone."""
         root: Json = {"provider": {"aws": {"s3_use_path_style": True}}, "module": {"consul": self.inputs | changes}}
+        if self.built_image:
+            root["resource"] = {"terraform_data": {"build": {"input": self.built_image}}}
+            root["module"]["consul"]["image"] = "${terraform_data.build.output}"
         root["output"] = {"dns": {"value": '${try(module.consul.client_dns_user_data, "")}'}}
         (self.directory / "main.tf.json").write_text(json.dumps(root))
         approval = ["-auto-approve"] if command in ("apply", "destroy") else []
@@ -110,6 +115,7 @@ class Life:
         inputs = {"vpc_id": vpc, "subnet_ids": [each["Subnet"]["SubnetId"] for each in subnets], "ami_id": ami}
         self.old = Cluster("old", inputs)
         self.new = Cluster("new", inputs | {"tags": TAGS})
+        self.built = Cluster("built", inputs)
         self.bucket = ""
 
     def steps(self) -> list[Callable[[], None]]:
@@ -136,6 +142,7 @@ class Life:
             self.the_group_shrinks_before_the_service,
             self.the_certificate_and_the_authority_rotate,
             self.destroy_leaves_an_existing_bucket_alone,
+            self.an_image_that_the_plan_does_not_know_is_deployed,
         ]
 
     def the_state_of_each_release_is_upgraded_in_place(self) -> None:
@@ -286,6 +293,16 @@ class Life:
     def destroy_leaves_an_existing_bucket_alone(self) -> None:
         self.new.succeeds("destroy")
         require(self.has_snapshots(), "the snapshots are gone")
+
+    def an_image_that_the_plan_does_not_know_is_deployed(self) -> None:
+        self.built.use("tried")
+        for tag, has_breaker in ((1, False), (2, True), (3, True)):
+            self.built.built_image = f"registry.example/built:{tag}"
+            self.built.apply()
+            require(self.container("built-server")["image"] == self.built.built_image, f"the servers lack image {tag}")
+            require(self.has_circuit_breaker("built-server") == has_breaker, f"image {tag} has the wrong circuit breaker")
+        planned = self.built.planned()
+        require(not planned, f"afterwards it plans {planned}")
 
     def require_upgrade_in_place(self, release: str) -> None:
         self.old.use(release)
