@@ -152,6 +152,7 @@ def add_newer_shapes():
     for name, shape in NEWER_SHAPES.items():
         shapes.setdefault(name, shape)
     shapes["ContainerDefinition"]["members"].setdefault("restartPolicy", {"shape": "ContainerRestartPolicy"})
+    shapes["UpdateServiceRequest"]["members"].setdefault("availabilityZoneRebalancing", {"shape": "String"})
 
 
 def enums(value, shape, where):
@@ -561,6 +562,7 @@ def one_service(where, service, definition):
 
 def pages(files):
     """The aws commands of pages: that the operation exists, and each of its options."""
+    add_newer_shapes()
     found = 0
     services = set(session().get_available_services())
     for file in files:
