@@ -31,7 +31,7 @@ Parameters:
     Type: Number
     MinValue: 1
     MaxValue: 10
-    Default: 1
+    Default: 2
     Description: Scales the time until servers replace a silent leader. Raise it if they elect without cause; see docs/availability.md
   ClientMinimumHealthyPercent:
     Type: Number

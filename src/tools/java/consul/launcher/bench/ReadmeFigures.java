@@ -53,7 +53,7 @@ public final class ReadmeFigures {
                 cell(clients, "no API on an instance, longest", TEMPLATES),
                 cell(standby, "no API, longest handover"),
                 figure(availability, "\\| 5, Consul's default" + throughClient),
-                figure(availability, "\\| 1, the templates'" + throughClient),
+                figure(availability, "\\| 2, the templates'" + throughClient),
                 figure(benchmarks, "`majority` \\| leader after the loss: "),
                 cell(availability, "failed lookups afterwards"),
                 figure(benchmarks, "`restored` \\| data back[^:]*: "));

@@ -33,6 +33,9 @@ record FailoverDrill(Stage stage) {
 
     private static final Pattern TERM = Pattern.compile("\"term\":\"(\\d+)\"");
 
+    /// The time without a write that `--check` allows with the templates' multiplier.
+    private static final Duration LONGEST_MEDIAN = Duration.ofSeconds(5);
+
     void play(int multiplier) {
         stage.useRaftMultiplier(multiplier);
         stage.form(3);
@@ -59,7 +62,16 @@ record FailoverDrill(Stage stage) {
         }
         stage.figure("no write at a server", Spread.of(atServer));
         stage.figure("no write at a client", Spread.of(atClient));
+        if (isOfTemplates(multiplier)) {
+            stage.figure("median at a server", Spread.of(atServer).median(), LONGEST_MEDIAN);
+            stage.figure("median at a client", Spread.of(atClient).median(), LONGEST_MEDIAN);
+        }
         Stage.require(stage.lost() == 0, "no write is lost");
+    }
+
+    private boolean isOfTemplates(int multiplier) {
+        ServiceTemplate server = ServiceTemplate.of(stage.cluster().launcher(), LocalAgent.Role.SERVER);
+        return String.valueOf(multiplier).equals(server.environment().get("CONSUL_RAFT_MULTIPLIER"));
     }
 
     /// Raft's term, which each election raises.

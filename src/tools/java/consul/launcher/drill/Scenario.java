@@ -96,7 +96,7 @@ enum Scenario {
     HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated"),
     FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
     FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
-    FAILOVER_2("the same with raft_multiplier 2"),
+    FAILOVER_2("the same with raft_multiplier 2, the templates': the median loss is at most 5 s"),
     FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
     ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
     ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
