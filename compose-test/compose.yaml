@@ -21,7 +21,8 @@ x-launcher: &launcher
     retries: 30
 
 x-environment: &environment
-  BOOTSTRAP_EXPECT: ${SERVERS:-3}
+  # Nothing else here is a sign of AWS, and no agent is to start without its metadata.
+  CONSUL_METADATA: ec2
   # On AWS this is TAG_KEY and TAG_VALUE: Consul then asks the EC2 API, which isn't here.
   CONSUL_RETRY_JOIN: 10.213.100.11 10.213.100.12 10.213.100.13
 
@@ -31,6 +32,7 @@ services:
     environment: &server
       <<: *environment
       CONSUL_SERVER: "true"
+      BOOTSTRAP_EXPECT: ${SERVERS:-3}
     command: agent
     volumes: ["server-1:/consul/data"]
     ports: ["127.0.0.1:${PORT:-8500}:8500"]
@@ -59,8 +61,7 @@ services:
   # The agent of an instance that runs applications.
   client:
     <<: *launcher
-    environment:
-      CONSUL_RETRY_JOIN: 10.213.100.11 10.213.100.12 10.213.100.13
+    environment: *environment
     command: agent
     networks:
       metadata: {ipv4_address: 169.254.169.21}
