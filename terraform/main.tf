@@ -22,7 +22,22 @@ locals {
     server = concat(["agent", "-server", "-datacenter=${var.datacenter}"], local.prometheus_flags)
     client = ["agent", "-datacenter=${var.datacenter}"]
   }
-  memory = { server = var.server_memory, client = var.client_memory }
+  chosen_memory = { server = var.server_memory, client = var.client_memory }
+  memory        = { for task, agent in local.tasks : task => coalesce(local.chosen_memory[agent], local.example_containers[task].memory) }
+
+  # What read_only_root adds to a container. The configuration and temporary snapshots hold secrets, so both are in memory:
+  # even a task's own volume stays on the disk until the ECS agent cleans up. Sizes are limits in MiB, not reservations.
+  read_only_root = {
+    for task, memory in local.memory : task => {
+      readonlyRootFilesystem = true
+      linuxParameters = {
+        tmpfs = [
+          { containerPath = "/consul/config", size = 16 },
+          { containerPath = "/tmp", size = floor(memory / 2) },
+        ]
+      }
+    }
+  }
 
   common_environment = {
     AWS_REGION        = local.region
@@ -121,10 +136,10 @@ resource "aws_ecs_task_definition" "agent" {
   # Earlier revisions are the way back.
   skip_destroy = true
 
-  container_definitions = jsonencode([merge(local.example_containers[each.key], {
+  container_definitions = jsonencode([merge(local.example_containers[each.key], var.read_only_root ? local.read_only_root[each.key] : null, {
     image       = var.image
     command     = local.command[each.value]
-    memory      = coalesce(local.memory[each.value], local.example_containers[each.key].memory)
+    memory      = local.memory[each.key]
     environment = [for name, value in merge(local.example_environment[each.key], local.environment[each.value]) : { name = name, value = value }]
     secrets     = [for key in local.secrets_of[each.value] : { name = local.secrets[key].variable, valueFrom = local.secret_sources[key] }]
     logConfiguration = {

@@ -193,6 +193,13 @@ variable "standby_client" {
   }
 }
 
+variable "read_only_root" {
+  description = "Whether the agents' containers have [a read-only root file system](#a-read-only-root-file-system)."
+  type        = bool
+  default     = false
+  nullable    = false
+}
+
 variable "server_access" {
   description = "`shared`, or `strict`: [what a client's tokens allow at a server](../docs/acl.md#between-clients-and-servers). Without it `shared`."
   type        = string

@@ -108,6 +108,37 @@ run "there_is_no_standby_client_by_default" {
   }
 }
 
+run "the_root_is_writable_by_default" {
+  command = plan
+
+  assert {
+    condition     = !anytrue([for task in aws_ecs_task_definition.agent : can(regex("readonlyRoot|tmpfs", task.container_definitions))])
+    error_message = "A read-only root must be asked for."
+  }
+}
+
+run "a_read_only_root_adds_no_volume" {
+  command = plan
+
+  variables {
+    read_only_root = true
+    standby_client = true
+  }
+
+  assert {
+    condition     = alltrue([for task in aws_ecs_task_definition.agent : jsondecode(task.container_definitions)[0].readonlyRootFilesystem])
+    error_message = "Each agent must have a read-only root."
+  }
+
+  assert {
+    condition = alltrue([
+      for task in aws_ecs_task_definition.agent :
+      length(task.volume) == 1 && jsondecode(task.container_definitions)[0].linuxParameters.tmpfs[*].containerPath == ["/consul/config", "/tmp"]
+    ])
+    error_message = "Secrets and temporary snapshots must stay in memory."
+  }
+}
+
 run "a_standby_client_is_deployed_like_the_first" {
   variables {
     standby_client                 = true

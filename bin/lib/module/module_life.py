@@ -22,6 +22,8 @@ MODULE = "module.consul."
 GROUP = "aws_autoscaling_group.server"
 # What the module's README names after a destroy that has failed.
 PROTECTIONS = [f"-target={MODULE}aws_s3_bucket_{part}.snapshots" for part in ("policy", "lifecycle_configuration")]
+# What each deployment replaces: the task definition, which stays registered, and the state's record of its success.
+OF_A_DEPLOYMENT = ("aws_ecs_task_definition.", "module.server_deployment.terraform_data.succeeded")
 BAD_IMAGE = "registry.example/consul:mistyped"
 TAGS = {"team": "platform"}
 ENVIRONMENT = {
@@ -135,6 +137,7 @@ class Life:
             self.later_deployments_have_the_circuit_breaker,
             self.an_outage_fails_no_apply,
             self.a_standby_client_gets_only_what_has_worked_in_the_first,
+            self.a_read_only_root_is_deployed_once,
             self.tokens_and_the_gossip_key_rotate,
             self.another_datacenter_or_name_is_refused,
             self.another_timeout_of_a_hook_replaces_nothing,
@@ -249,6 +252,11 @@ class Life:
 
         self.new.apply(standby_client=False)
 
+    def a_read_only_root_is_deployed_once(self) -> None:
+        self.new.apply(read_only_root=True)
+        require(self.container("new-server").get("readonlyRootFilesystem"), "the root is writable")
+        self.nothing_is_left_to_plan()
+
     def tokens_and_the_gossip_key_rotate(self) -> None:
         rotation = {"gossip_key": 2, "management_token": 2, "agent_token": 2, "default_token": 2}
         tokens = {f"CONSUL_ACL_{kind}_TOKEN" for kind in ("MANAGEMENT", "AGENT", "DEFAULT")}
@@ -309,7 +317,7 @@ class Life:
         self.old.apply()
         self.old.use("tried")
         deleted = [address for address, actions in self.old.planned().items() if "delete" in actions]
-        require(all(address.startswith("aws_ecs_task_definition.") for address in deleted), f"from {release} it deletes {deleted}")
+        require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {release} it deletes {deleted}")
         secrets = self.secrets("old-server")
         self.old.apply()
         require(self.secrets("old-server") == secrets, f"from {release} it changes a secret")

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The module's resources with default inputs and alarms, as the first run of `terraform test` applies them to the mock
 /// provider.
-final class AppliedModule {
+public final class AppliedModule {
 
     private static final Pattern RESOURCE = Pattern.compile("(?m)^resource \"(\\w+)\" \"(\\w+)\"");
 
@@ -25,6 +25,7 @@ final class AppliedModule {
 
     private final JsonNode resources;
     private final JsonNode ephemeral;
+    private final JsonNode readOnlyRoot;
 
     private AppliedModule(Workspace workspace) {
         Path module = workspace.module();
@@ -38,6 +39,10 @@ final class AppliedModule {
                   EPHEMERAL = jsonencode(local.random_values)
                 }
               }
+              provisioner "local-exec" {
+                command     = "printenv SETTINGS >read-only-root.json"
+                environment = { SETTINGS = jsonencode(local.read_only_root) }
+              }
             }
             """.formatted(allResources(module));
         io(() -> Files.writeString(module.resolve("probe.tf"), probe));
@@ -45,10 +50,11 @@ final class AppliedModule {
         workspace.run(module, "terraform", "test", "-no-color");
         resources = parse(Unchecked.read(module.resolve("resources.json")));
         ephemeral = parse(Unchecked.read(module.resolve("ephemeral.json")));
+        readOnlyRoot = parse(Unchecked.read(module.resolve("read-only-root.json")));
     }
 
     /// Runs all of `terraform test`, once for all classes, and fails if that does.
-    static synchronized AppliedModule get() {
+    public static synchronized AppliedModule get() {
         if (shared != null) {
             return shared;
         }
@@ -92,7 +98,7 @@ final class AppliedModule {
         return resources.requiredAt("/aws_ecs_task_definition.agent/" + agent);
     }
 
-    List<String> command(String agent) {
+    public List<String> command(String agent) {
         return container(agent)
                 .get("command")
                 .valueStream()
@@ -101,7 +107,7 @@ final class AppliedModule {
     }
 
     /// The container's variables as ECS sets them, secrets included.
-    Map<String, String> environment(String agent) {
+    public Map<String, String> environment(String agent) {
         Map<String, String> environment = new TreeMap<>();
         for (JsonNode variable : container(agent).get("environment")) {
             environment.put(variable.get("name").asText(), variable.get("value").asText());
@@ -110,8 +116,13 @@ final class AppliedModule {
         return environment;
     }
 
-    String variable(String agent, String name) {
+    public String variable(String agent, String name) {
         return Objects.requireNonNull(environment(agent).get(name), name);
+    }
+
+    /// The settings that the input `read_only_root` would add to the container.
+    public JsonNode readOnlyRoot(String agent) {
+        return readOnlyRoot.required(agent);
     }
 
     /// `ARN:::VERSION` by variable.
