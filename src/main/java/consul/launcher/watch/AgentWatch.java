@@ -11,6 +11,7 @@ import consul.launcher.watch.health.AgentProfile;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// be stopped.
 public final class AgentWatch implements SupervisorListener {
 
-    /// The longest time by which the leadership transfer delays a stop, and so does the raft snapshot. A transfer takes
-    /// about 0.1 s, but Consul may wait 5 s for a successor if the other servers stop at the same moment.
+    /// The longest time for each step of a server's stop: the leadership transfer, the raft snapshot, and Consul's
+    /// shutdown. Together they stay below the 10 s that Docker gives a container. A transfer takes about 0.1 s, but
+    /// Consul may wait 5 s for a successor if the other servers stop at the same moment.
     private static final Duration LONGEST_STEP = Duration.ofSeconds(2);
 
     /// By default the container is killed 5 s after Consul's stop timeout.
@@ -160,10 +162,10 @@ public final class AgentWatch implements SupervisorListener {
     }
 
     @Override
-    public void beforeStopSignal() {
+    public Optional<Duration> beforeStopSignal() {
         PollLoop current = loop;
         if (current == null || !current.agent().profile().isServer()) {
-            return;
+            return Optional.empty();
         }
         // Asked first, since a poll during the transfer may find no leader.
         boolean hasCurrentState = current.isReady();
@@ -173,9 +175,18 @@ public final class AgentWatch implements SupervisorListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (hasCurrentState) {
-            new SnapshotBeforeStop(current.agent().client(), log).run(threads, stepLimit);
+        if (!hasCurrentState) {
+            return Optional.empty();
         }
+        boolean hasAnswered = new SnapshotBeforeStop(current.agent().client(), log).run(threads, stepLimit);
+        return hasAnswered ? graceOf(current.agent()) : Optional.empty();
+    }
+
+    /// The time that a working server gets after its signal. One that doesn't leave has nothing left to write, but
+    /// raft's shutdown waits up to 10 s for each request to a silent server. The steps before the signal cause such
+    /// requests: servers that are stopped at the same moment end meanwhile, and their containers' addresses vanish.
+    private Optional<Duration> graceOf(WatchedAgent server) {
+        return server.leaveSignals().mayContain(stopSignal) ? Optional.empty() : Optional.of(stepLimit);
     }
 
     @Override

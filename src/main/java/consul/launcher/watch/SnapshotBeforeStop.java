@@ -15,7 +15,9 @@ record SnapshotBeforeStop(ConsulClient agent, Log log) {
 
     /// Blocks until Consul has the snapshot, has refused it, or the limit is reached. The requests run on their own
     /// thread, so that the limit applies to all of them together.
-    void run(Threads threads, Duration limit) {
+    ///
+    /// @return whether Consul has answered. If not, it hangs or is still writing the snapshot
+    boolean run(Threads threads, Duration limit) {
         var answer = new CompletableFuture<ApiAnswer<?>>();
         Runnable request = () -> answer.complete(agent.takeLocalSnapshot(limit));
         threads.start("snapshot", () -> log.guard("taking a raft snapshot", request));
@@ -27,5 +29,6 @@ record SnapshotBeforeStop(ConsulClient agent, Log log) {
             log.info("stopping without a new raft snapshot, so stale reads may miss services for some seconds after"
                     + " the next start: " + outcome.describe());
         }
+        return !(outcome instanceof ApiAnswer.Unreachable);
     }
 }

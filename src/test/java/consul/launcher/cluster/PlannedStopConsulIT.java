@@ -1,10 +1,12 @@
 package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -51,6 +53,23 @@ final class PlannedStopConsulIT {
         assertEquals(1, leader.stop(), leader::log);
 
         assertTrue(leader.log().contains(expected), leader::logTail);
+    }
+
+    /// A frozen server is as silent as the address of a container that has ended.
+    @Test
+    void endsWithoutWaitingForASilentServer() {
+        ProcessHandle silent = followers.getFirst().processes("consul").getFirst();
+        int earlier = leader.log().length();
+        Running.send("STOP", Long.toString(silent.pid()));
+        try {
+            LocalCluster.until("a missed heartbeat", () -> leader.log().indexOf("failed to contact", earlier) >= 0);
+
+            assertEquals(1, leader.stop(), leader::logTail);
+
+            assertFalse(leader.log().contains("consul server down"), leader::logTail);
+        } finally {
+            silent.destroyForcibly();
+        }
     }
 
     @Test

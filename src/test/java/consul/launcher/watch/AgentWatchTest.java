@@ -9,6 +9,7 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,23 @@ final class AgentWatchTest extends WithWatch {
         watch.beforeStopSignal();
 
         log.assertHas("leadership handed over to 10.0.0.2:8300");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SERVER, -hcl=leave_on_terminate=false, true",
+        "SERVER, -hcl=leave_on_terminate=true, false",
+        "SERVER, -hcl={unreadable, false",
+        "CLIENT, -hcl=leave_on_terminate=false, false"
+    })
+    void shortensOnlyTheStopOfAServerThatIsKnownToStay(AgentRole role, String flag, boolean isShortened) {
+        arguments = List.of(flag);
+        AgentWatch watch = watch(role);
+        Eventually.until("the agent to be ready", () -> Files.exists(ready()));
+        awaitPolls(2);
+        watch.stopRequested("TERM");
+
+        assertEquals(isShortened, watch.beforeStopSignal().isPresent(), log::toString);
     }
 
     @ParameterizedTest

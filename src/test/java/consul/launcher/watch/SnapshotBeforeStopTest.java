@@ -1,5 +1,7 @@
 package consul.launcher.watch;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
@@ -18,8 +20,9 @@ final class SnapshotBeforeStopTest {
     void letsTheStopGoOnAtItsLimit() {
         Threads neverRun = (_, _) -> {};
 
-        new SnapshotBeforeStop(agent.open(), log.log()).run(neverRun, Duration.ofMillis(10));
+        boolean hasAnswered = new SnapshotBeforeStop(agent.open(), log.log()).run(neverRun, Duration.ofMillis(10));
 
+        assertFalse(hasAnswered);
         log.assertHas("no answer within 10 ms");
     }
 

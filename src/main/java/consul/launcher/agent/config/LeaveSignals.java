@@ -3,7 +3,9 @@ package consul.launcher.agent.config;
 import consul.launcher.common.text.Booleans;
 
 /// The stop signals on which Consul, by its own settings, leaves its cluster.
-public record LeaveSignals(boolean onTerminate, boolean onInterrupt) {
+///
+/// @param isCertain whether the whole configuration could be read
+public record LeaveSignals(boolean onTerminate, boolean onInterrupt, boolean isCertain) {
 
     /// By default a client leaves on both, and a server on neither.
     public static LeaveSignals of(ExplicitSettings settings, boolean isServer) {
@@ -12,7 +14,11 @@ public record LeaveSignals(boolean onTerminate, boolean onInterrupt) {
         boolean skipsOnInterrupt = settings.value("skip_leave_on_interrupt")
                 .flatMap(Booleans::ofGo)
                 .orElse(isServer);
-        return new LeaveSignals(onTerminate, !skipsOnInterrupt);
+        return new LeaveSignals(onTerminate, !skipsOnInterrupt, settings.isComplete());
+    }
+
+    public boolean mayContain(String signal) {
+        return !isCertain || contains(signal);
     }
 
     public boolean contains(String signal) {

@@ -44,7 +44,7 @@ public final class Supervisor implements AgentControl {
         LEAVING,
         /// Consul has got the stop signal.
         STOPPING,
-        /// Consul was killed because its successor waits, and hasn't ended yet.
+        /// Consul was killed at the end of its grace, and hasn't ended yet.
         CUT_SHORT,
         /// Consul was killed in order to be started again, and hasn't ended yet.
         PAUSING,
@@ -351,7 +351,7 @@ public final class Supervisor implements AgentControl {
 
     private void sendStopSignal(String signal) {
         try {
-            listener.beforeStopSignal();
+            listener.beforeStopSignal().ifPresent(this::shortenStop);
         } catch (RuntimeException | Error e) {
             // Logged after the signal, since there may be no memory for the line.
             events.post(() -> log.bug("preparing the stop", e));
@@ -359,6 +359,16 @@ public final class Supervisor implements AgentControl {
         if (!send(signal)) {
             onStopTimeout();
         }
+    }
+
+    private void shortenStop(Duration grace) {
+        Runnable cutShort = () -> {
+            onGraceOver();
+            log.info("Consul still runs " + grace.toMillis() + " ms after its signal, as when another server is"
+                    + " silent: killed, which loses no data");
+        };
+        events.cancelTimer();
+        events.startTimer(grace, cutShort);
     }
 
     /// Returns false if the child runs and the launcher may not signal it.

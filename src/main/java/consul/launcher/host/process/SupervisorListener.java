@@ -1,5 +1,7 @@
 package consul.launcher.host.process;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Receives the lifecycle events of a supervised process and decides how it is stopped. Its methods must return quickly
@@ -35,7 +37,12 @@ public interface SupervisorListener {
     }
 
     /// The child gets its stop signal when this returns. May block for a small part of the stop timeout.
-    default void beforeStopSignal() {}
+    ///
+    /// @return the time after which the child is killed, which counts as its ordinary stop; empty if it may need
+    ///     the rest of the stop timeout
+    default Optional<Duration> beforeStopSignal() {
+        return Optional.empty();
+    }
 
     /// The child has ended by itself. Returns whether it is to be started again.
     default boolean restartsAfter(int exitCode) {
