@@ -319,9 +319,10 @@ class Life:
         deleted = [address for address, actions in self.old.planned().items() if "delete" in actions]
         require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {release} it deletes {deleted}")
         secrets = self.secrets("old-server")
+        had_breaker = self.has_circuit_breaker("old-server")
         self.old.apply()
         require(self.secrets("old-server") == secrets, f"from {release} it changes a secret")
-        require(self.has_circuit_breaker("old-server"), f"from {release} it turns the circuit breaker off")
+        require(self.has_circuit_breaker("old-server") or not had_breaker, f"from {release} it turns the circuit breaker off")
 
     def require_failed_deployment(self, service: str, **changes: object) -> None:
         self.ecs.failing.add(service)
