@@ -17,7 +17,7 @@ locals {
       minutes    = 2
     }
     waiting = {
-      text       = "A recovery plan or a restore waits, or a protection doesn't work"
+      text       = "A recovery plan or a restore waits, min_quorum is too high, or a protection doesn't work"
       metric     = "waiting"
       statistic  = "Maximum"
       comparison = "GreaterThanOrEqualToThreshold"

@@ -731,7 +731,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Condition: HasAlarms
     Properties:
-      AlarmDescription: "A recovery plan or a restore waits, or a protection doesn't work. See docs/runbook.md#waiting of consul-launcher."
+      AlarmDescription: "A recovery plan or a restore waits, min_quorum is too high, or a protection doesn't work. See docs/runbook.md#waiting of consul-launcher."
       Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
       MetricName: waiting
       Statistic: Maximum
