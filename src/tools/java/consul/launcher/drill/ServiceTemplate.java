@@ -29,7 +29,8 @@ record ServiceTemplate(
         Optional<Duration> restartAttemptPeriod,
         int minimumHealthyPercent) {
 
-    private static final Set<String> OF_THE_CLUSTER = Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT");
+    private static final Set<String> OF_THE_CLUSTER =
+            Set.of("TAG_KEY", "TAG_VALUE", "BOOTSTRAP_EXPECT", "CONSUL_AUTOSCALING_GROUP");
 
     /// Reads the examples that come with a launcher, so that each revision is played with its own.
     static ServiceTemplate of(Path launcher, LocalAgent.Role role) {

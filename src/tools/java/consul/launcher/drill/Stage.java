@@ -387,6 +387,7 @@ final class Stage implements AutoCloseable {
                 "AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint(),
                 "CONSUL_LAUNCH_HOOK", replaces && hooks ? "launch" : "",
                 "CONSUL_TERMINATION_HOOK", replaces && hooks ? "leave" : "",
+                "CONSUL_AUTOSCALING_GROUP", replaces ? "" : GROUP_WITHOUT_HOOKS,
                 "CONSUL_QUORUM_RECOVERY", replaces ? "off" : "auto",
                 "CONSUL_QUORUM_RECOVERY_CONFIRM", defaults ? "60s" : "10s"));
         all.putAll(scenario.variables());
