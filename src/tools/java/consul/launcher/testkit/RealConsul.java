@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 /// @param binary its path, absolute
 public record RealConsul(Path binary) {
 
-    /// The one that `CONSUL_BINARY` names, else the one on PATH.
+    private static final Path FETCHED = Path.of(".local/consul/consul");
+
+    /// The one that `CONSUL_BINARY` names, else the one on PATH, else the one that `bin/consul` has fetched.
     ///
     /// @throws AssertionError if there is none: a test that needs Consul never passes without
     public static RealConsul find() {
@@ -26,7 +28,10 @@ public record RealConsul(Path binary) {
                 return new RealConsul(candidate.toAbsolutePath());
             }
         }
-        throw new AssertionError("no Consul on PATH: set CONSUL_BINARY, to what bin/consul prints for example");
+        if (Files.isExecutable(FETCHED)) {
+            return new RealConsul(FETCHED.toAbsolutePath());
+        }
+        throw new AssertionError("no Consul found: run bin/consul, which fetches one, or set CONSUL_BINARY");
     }
 
     /// Runs a Consul command to its end.
