@@ -348,7 +348,10 @@
                     <!-- The manifest has no class path: the starter gives the launcher and the operator their own. -->
                     <archive>
                         <addMavenDescriptor>false</addMavenDescriptor>
+                        <!-- With a toolchain, the plugin adds the version of Maven's own Java. Only a file overrides that. -->
+                        <manifestFile>.mvn/MANIFEST.MF</manifestFile>
                         <manifest>
+                            <mainClass>consul.launcher.cli.JarMain</mainClass>
                             <!-- They name the Java that Maven runs on. -->
                             <addDefaultEntries>false</addDefaultEntries>
                             <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
@@ -695,6 +698,44 @@
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <excludedGroups/>
             </properties>
+        </profile>
+        <profile>
+            <!-- On macOS, Maven builds the jar and the image, and runs only the tests that -Dtest names. -->
+            <id>without-proc</id>
+            <activation>
+                <file>
+                    <missing>/proc/self</missing>
+                </file>
+                <property>
+                    <name>!test</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <training.skip>true</training.skip>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>no-tests</id>
+                                <phase>test</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <echo level="warning">The tests need Linux and its /proc, so none was run.</echo>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <profile>
             <!-- Error Prone and NullAway, which make the compiler five times slower: mvn -Plint test-compile -->

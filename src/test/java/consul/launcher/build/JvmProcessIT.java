@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,30 @@ final class JvmProcessIT {
                         .lines()
                         .anyMatch(line -> line.endsWith("consul.launcher.cli.Main source: shared objects file")),
                 version::toString);
+    }
+
+    @Test
+    void namesTheCommandToUseInsteadOfTheJar() {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+
+        Running.Finished refused = Command.of(java, "-jar", Command.LAUNCHER.resolve("consul-launcher.jar"))
+                .run();
+
+        assertTrue(refused.exits(64).stderr().contains("target/launcher/consul-launcher"), refused::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run agent -dev", "run version", "status"})
+    void saysHowToGetJavaWhereThereIsNone(String command) throws IOException {
+        Files.createFile(home.resolve("consul-launcher.jar"));
+
+        Running.Finished refused = Command.launcher(List.of(command.split(" ")))
+                .with("CONSUL_LAUNCHER_HOME", home)
+                .with("JAVA_HOME", home)
+                .run();
+
+        String message = refused.exits(127).stderr();
+        assertTrue(message.matches("\\S+ \\[ERROR] launcher: there is no Java .*Dockerfile.base.*\n"), message);
     }
 
     @Test

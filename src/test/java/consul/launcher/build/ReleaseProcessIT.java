@@ -69,6 +69,16 @@ final class ReleaseProcessIT {
     }
 
     @Test
+    void saysThatJibNeedsABaseWithJavaWhereDockerIsMissing() throws IOException {
+        script("docker", "exit 1");
+
+        String message = run("image", "--quiet").exits(1).stderr();
+
+        assertTrue(message.contains("jib:buildTar -Dimage.base="), message);
+        assertTrue(message.contains("Dockerfile.base"), message);
+    }
+
+    @Test
     void runsJibInAContainerWhereTheJdkIsMissing() throws IOException {
         Files.writeString(copy.resolve("bin/lib/common.sh"), "find_jdk25() { false; }\n", StandardOpenOption.APPEND);
 

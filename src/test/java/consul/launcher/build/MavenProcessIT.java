@@ -1,0 +1,82 @@
+package consul.launcher.build;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.contract.NeedsRoot;
+import consul.launcher.testkit.Command;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+/// `pom.xml` on other machines than this one, in a project without the launcher's sources.
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class MavenProcessIT {
+
+    private static final String JDK = System.getProperty("java.home");
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    @TempDir
+    private Path project;
+
+    @BeforeEach
+    void copyThePom() {
+        Command.of("cp", "-r", "pom.xml", ".mvn", project).run().exits(0);
+    }
+
+    /// On another JDK than 25, Maven uses a toolchain. The mode `Never` has it do so on 25 too.
+    @Test
+    void writesTheSameManifestWithAToolchain() throws IOException {
+        assertEquals(manifest("IfMatch"), manifest("Never"));
+    }
+
+    private String manifest(String mode) throws IOException {
+        run(Command.of(
+                "mvn",
+                "-B",
+                "-Dtoolchain.jdk.mode=" + mode,
+                "-Dlauncher.directory=" + project.resolve(mode),
+                "validate",
+                "jar:jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(project.resolve(mode, "consul-launcher.jar"))) {
+            return Files.readString(jar.getPath("META-INF/MANIFEST.MF"));
+        }
+    }
+
+    @Test
+    @NeedsRoot
+    void leavesTheTestsOutWithoutProcAndSaysSo() throws IOException {
+        Files.createDirectories(project.resolve("target/classes"));
+        Path tests = Files.createDirectories(project.resolve("src/test/java"));
+        Files.writeString(tests.resolve("ProcTest.java"), """
+                class ProcTest {
+                    @org.junit.jupiter.api.Test
+                    void readsProc() throws Exception {
+                        new java.io.FileReader("/proc/self/status").close();
+                    }
+                }
+                """);
+        Command withoutProc = Command.of("unshare", "--mount", "sh", "-c", "mount -t tmpfs none /proc && mvn -B test");
+
+        // Without /proc, the dynamic linker can't find the JVM's libraries by itself.
+        String log = run(withoutProc.with("LD_LIBRARY_PATH", JDK + "/lib"));
+
+        assertTrue(log.contains("The tests need Linux"), log);
+    }
+
+    private String run(Command maven) {
+        return maven.in(project)
+                .with("JAVA_HOME", JDK)
+                .allowingDownloads()
+                .run(PATIENCE)
+                .exits(0)
+                .stdout();
+    }
+}
