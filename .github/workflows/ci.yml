@@ -27,8 +27,14 @@ jobs:
     # A bare machine: the scripts install what they need, a Docker engine included.
     container:
       image: debian:bookworm
-      options: --privileged --volume /var/lib/docker
+      # That engine can limit memory only in the host's cgroups. The init reaps the orphans of tests.
+      options: --privileged --cgroupns host --init --volume /var/lib/docker
     steps:
+      # The runner mounts its engine's socket (actions/runner#827). Tests need an engine with their loopback and files.
+      - name: Make room for the job's own Docker engine
+        run: |
+          umount /var/run/docker.sock
+          rm /var/run/docker.sock
       - name: Install git
         run: |
           apt-get -qq update
@@ -77,6 +83,8 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: test
     strategy:
+      # In turn, so that the second finds the first one's draft. GitHub accepts several drafts for one tag.
+      max-parallel: 1
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
@@ -129,7 +137,10 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file CHANGELOG.md || true
+          drafts=$(gh release list --json tagName,isDraft --jq '.[] | select(.isDraft) | .tagName')
+          if ! grep -qxF "$GITHUB_REF_NAME" <<<"$drafts"; then
+              gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file CHANGELOG.md
+          fi
           mv target/release/SHA256SUMS "target/release/SHA256SUMS-$(uname -m)"
           gh release upload "$GITHUB_REF_NAME" --clobber target/release/*
 

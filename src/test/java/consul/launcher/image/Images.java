@@ -39,6 +39,10 @@ final class Images {
         return Objects.requireNonNull(inspect(image).getId(), "id of " + image);
     }
 
+    static String architecture(String image) {
+        return Objects.requireNonNull(inspect(image).getArch(), "architecture of " + image);
+    }
+
     /// What containers of the image are made with.
     static ContainerConfig config(String image) {
         return Objects.requireNonNull(inspect(image).getConfig(), "configuration of " + image);

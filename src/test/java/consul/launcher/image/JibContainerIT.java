@@ -60,7 +60,7 @@ final class JibContainerIT {
             String made = name + "launcher";
             run("docker", "tag", Images.RUNTIME, name + "mine");
             run("docker", "push", "--quiet", name + "mine");
-            run("docker", "tag", emptyImageForArm(), name + "other");
+            run("docker", "tag", emptyImageOfTheOtherArchitecture(), name + "other");
             run("docker", "push", "--quiet", name + "other");
             run("docker", "manifest", "create", "--insecure", base, name + "mine", name + "other");
             run("docker", "manifest", "push", "--insecure", "--purge", base);
@@ -84,15 +84,17 @@ final class JibContainerIT {
     }
 
     /// Nothing for the other architecture can be run here, so its base has one empty layer.
-    private String emptyImageForArm() throws IOException, GeneralSecurityException {
+    private String emptyImageOfTheOtherArchitecture() throws IOException, GeneralSecurityException {
         String name = Images.LAUNCHER + "-empty";
+        String other = Images.architecture(Images.RUNTIME).equals("amd64") ? "arm64" : "amd64";
         byte[] layer = new byte[10240];
+        String digest =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(layer));
         Files.write(directory.resolve("layer.tar"), layer);
         Files.writeString(directory.resolve("config.json"), """
-                {"architecture": "arm64", "os": "linux", "config": {},
+                {"architecture": "%s", "os": "linux", "config": {},
                  "rootfs": {"type": "layers", "diff_ids": ["sha256:%s"]}}
-                """.formatted(HexFormat.of()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(layer))));
+                """.formatted(other, digest));
         Files.writeString(directory.resolve("manifest.json"), """
                 [{"Config": "config.json", "RepoTags": ["%s:latest"], "Layers": ["layer.tar"]}]
                 """.formatted(name));
