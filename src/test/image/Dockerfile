@@ -6,9 +6,8 @@ FROM ${JDK_IMAGE} AS jdk
 
 FROM ${IMAGE}
 USER root
-# The JDK and the programs that its image has.
 COPY --from=jdk /opt/java /opt/java
-COPY --from=jdk /usr /usr
+ADD programs.tar /
 COPY classes /tests/classes
 COPY lib /tests/lib
 # Names of files in tests aren't all ASCII.

@@ -1,10 +1,12 @@
 package consul.launcher.image;
 
+import org.junit.jupiter.api.io.TempDir;
 import static consul.launcher.testkit.Unchecked.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.github.dockerjava.api.model.Capability;
+import consul.launcher.testkit.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +37,15 @@ final class ContractContainerIT {
     /// Classes that need what no image has: the program `script`, and the page in docs.
     private static final Set<String> OUTSIDE = Set.of("TerminalProcessIT", "CompatibilityProcessIT");
 
+    /// Programs of the tests that busybox lacks, or has with too few options. They come from this machine.
+    private static final List<String> PROGRAMS =
+            List.of("date", "env", "flock", "ip", "kill", "mount", "perl", "setpriv", "tini", "unshare");
+
     /// An idle machine needs two minutes.
     private static final Duration PATIENCE = Duration.ofMinutes(25);
+
+    @TempDir
+    private Path directory;
 
     @Test
     void holdsInsideTheImage() throws IOException {
@@ -75,10 +84,13 @@ final class ContractContainerIT {
         }
     }
 
-    private static String imageWithTests(Path classes) {
+    private String imageWithTests(Path classes) {
+        Path programs = directory.resolve("programs.tar");
+        Command.of("bin/lib/image/pack-programs", programs, PROGRAMS).run().exits(0);
         ImageFromDockerfile image = new ImageFromDockerfile(Images.LAUNCHER + "-contract", false)
                 .withFileFromPath("Dockerfile", Path.of("src/test/image/Dockerfile"))
                 .withFileFromPath("classes", classes)
+                .withFileFromPath("programs.tar", programs)
                 .withBuildImageCmdModifier(command -> command.withNetworkMode(Launched.NO_NETWORK))
                 .withBuildArg("IMAGE", Images.LAUNCHER)
                 .withBuildArg("JDK_IMAGE", Images.baseOf(Images.MOCK));

@@ -1,5 +1,6 @@
 package consul.launcher.image;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -42,7 +43,8 @@ final class ImageContainerIT {
         assertEquals(List.of(official.getExposedPorts()), List.of(ours.getExposedPorts()));
         assertArrayEquals(official.getEntrypoint(), ours.getEntrypoint());
         assertArrayEquals(official.getCmd(), ours.getCmd());
-        assertArrayEquals(official.getEnv(), ours.getEnv());
+        // Jib changes their order.
+        assertEquals(Set.of(official.getEnv()), Set.of(ours.getEnv()));
         assertEquals(official.getWorkingDir(), ours.getWorkingDir());
         assertEquals("Apache-2.0", Images.label(Images.LAUNCHER, "org.opencontainers.image.licenses"));
     }
