@@ -29,9 +29,10 @@ final class RefusalContainerIT {
     static Stream<Refusal> refusals() {
         return Stream.of(
                 refusal(
-                        "no metadata service",
+                        "a sign of AWS, but no metadata service",
                         69,
-                        command -> command.withCmd("agent", "-server", "-bootstrap-expect=1"),
+                        command -> command.withCmd("agent", "-server", "-bootstrap-expect=1")
+                                .withEnv("AWS_EC2_METADATA_SERVICE_ENDPOINT=http://127.0.0.1:1"),
                         "can't find out who this instance is",
                         "CONSUL_METADATA=none"),
                 refusal(
