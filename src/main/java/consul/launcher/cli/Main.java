@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// The entry point: the only class that reads the real environment and ends the JVM.
+/// The launcher's entry point, which reads the real environment and ends the JVM.
 public final class Main {
 
     private Main() {}
