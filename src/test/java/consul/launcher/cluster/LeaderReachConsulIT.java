@@ -40,8 +40,10 @@ final class LeaderReachConsulIT {
         LocalAgent apart = startFollower("LeaderReach0LeaderReach1Leader23");
         LocalCluster.until("the leader's name", () -> apart.leader().isPresent());
 
-        Running.Finished ready = cluster.ask(apart, "ready").exits(1);
-        assertTrue(ready.stdout().contains("can't reach it"), ready::toString);
+        // Until the restarted server has caught up, its raft log is the reason that it gives.
+        LocalCluster.until(
+                apart::logTail,
+                () -> cluster.ask(apart, "ready").exits(1).stdout().contains("can't reach it"));
         Running.Finished doctor = cluster.ask(apart, "doctor", "agent").exits(1);
         assertTrue(doctor.stdout().contains("can't reach it"), doctor::toString);
         cluster.ask(apart, "wait", "--timeout", "1s").exits(1);
