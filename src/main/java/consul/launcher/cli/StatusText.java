@@ -3,6 +3,8 @@ package consul.launcher.cli;
 import com.fasterxml.jackson.databind.node.NullNode;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.UrlMasker;
+import consul.launcher.watch.protection.Protection;
+import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ServerTable;
@@ -40,12 +42,17 @@ final class StatusText {
                         shown(facts.failureTolerance()),
                         shown(status.survivesZone().map(StatusText::yesOrNo)),
                         clients,
-                        status.snapshots().text(),
+                        summary(status.protections().of(Protection.SNAPSHOTS)),
                         facts.certificateDays().map(days -> days + " days left").orElse("none in the variables"),
                         shown(facts.diskPercent().map(percent -> percent + " % used")),
-                        status.recovery().text(),
+                        summary(status.protections().of(Protection.RECOVERY)),
                         status.protections().list());
         return UrlMasker.inText(table(status.servers()) + "\n" + summary + "\n" + findings(status));
+    }
+
+    /// The cause of a fault is among the findings.
+    private static String summary(ProtectionState state) {
+        return state.isNotWorking() ? "not working, see below" : state.line();
     }
 
     private static String table(ServerTable servers) {

@@ -221,6 +221,22 @@ final class StatusTest {
         assertFalse(text.contains("may not be recovered"), text);
     }
 
+    @Test
+    void namesTheCauseBehindSeveralProtectionsOnce() {
+        variables.put("AWS_ENDPOINT_URL_EC2", "ftp://x");
+        variables.put("CONSUL_LAUNCH_HOOK", "in");
+
+        String text = status().text();
+
+        assertEquals(
+                1,
+                text.lines()
+                        .filter(line -> line.contains("AWS_ENDPOINT_URL_EC2"))
+                        .count(),
+                text);
+        assertTrue(text.contains("warning: rejoin, recovery, hooks not working: "), text);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"soon", "0s", "-1s", "2h"})
     void refusesAWrongTimeout(String timeout) {

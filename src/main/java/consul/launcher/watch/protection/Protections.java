@@ -2,6 +2,7 @@ package consul.launcher.watch.protection;
 
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,13 @@ public record Protections(Map<Protection, ProtectionState> states) {
         return states.keySet().stream()
                 .filter(protection -> of(protection).isNotWorking())
                 .toList();
+    }
+
+    /// The same, in one group for each cause.
+    public List<List<Protection>> notWorkingByCause() {
+        Map<ProtectionState, List<Protection>> groups =
+                notWorking().stream().collect(Collectors.groupingBy(this::of, LinkedHashMap::new, Collectors.toList()));
+        return List.copyOf(groups.values());
     }
 
     /// One line for each protection that doesn't work, with the cause and the remedy.

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Everything that the command `status` shows, and the findings that follow from it. Pure.
 ///
@@ -135,10 +136,7 @@ public record ClusterStatus(
             ofRecovery().ifPresent(found::add);
         }
         variablesWithoutEffect.ifPresent(text -> found.add(warning(text, "not-working")));
-        for (Protection protection : protections.notWorking()) {
-            String section = protection == Protection.SNAPSHOTS ? "old-snapshot" : "not-working";
-            found.add(warning(protections.line(protection), section));
-        }
+        protections.notWorkingByCause().forEach(group -> found.add(ofProtections(group)));
         ofDisk().ifPresent(found::add);
         ofLateAnswers().ifPresent(found::add);
         found.sort(Comparator.comparing(Finding::level).reversed());
@@ -218,12 +216,19 @@ public record ClusterStatus(
         return isOnlyLate ? Optional.empty() : Optional.of("the servers' zones aren't known");
     }
 
+    private Finding ofProtections(List<Protection> withOneCause) {
+        String names = withOneCause.stream().map(Protection::label).collect(Collectors.joining(", "));
+        Protection first = withOneCause.getFirst();
+        String section = first == Protection.SNAPSHOTS ? "old-snapshot" : "not-working";
+        return warning(names + " " + protections.of(first).line(), section);
+    }
+
+    /// A recovery that is off wasn't asked for. One that is late or doesn't work has its own finding.
     private Optional<Finding> ofRecovery() {
-        boolean isReported = isLate(Protection.RECOVERY)
-                || protections.of(Protection.RECOVERY).isNotWorking();
-        return recovery().good() || isReported
-                ? Optional.empty()
-                : Optional.of(warning("a lost quorum may not be recovered", "no-leader"));
+        boolean isUnknown = protections.of(Protection.RECOVERY).kind() == ProtectionState.Kind.UNKNOWN;
+        return expectsRecovery && isUnknown && !isLate(Protection.RECOVERY)
+                ? Optional.of(warning("a lost quorum may not be recovered", "not-working"))
+                : Optional.empty();
     }
 
     private Optional<Finding> ofDisk() {

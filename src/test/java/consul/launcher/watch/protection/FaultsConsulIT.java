@@ -80,7 +80,7 @@ final class FaultsConsulIT {
 
         for (String command : List.of("status", "doctor")) {
             String output = cluster.ask(server, command).exits(1).stdout();
-            assertTrue(output.matches("(?s).*\nsnapshots [^\n]*not working: [^\n]*future.*"), output);
+            assertTrue(output.matches("(?s).*\n(warning: )?snapshots [^\n]*not working: [^\n]*future.*"), output);
         }
     }
 
@@ -121,7 +121,7 @@ final class FaultsConsulIT {
     private void allSay(LocalAgent server, String protection, String cause) {
         server.awaitLog(protection + " not working");
         server.awaitLog(cause);
-        String line = "(?s).*" + protection + " [^\n]*not working: [^\n]*" + cause + ".*";
+        String line = "(?s).*" + protection + ",? [^\n]*not working: [^\n]*" + cause + ".*";
         for (String command : List.of("status", "doctor")) {
             String output = cluster.ask(server, command).exits(1).stdout();
             assertTrue(output.matches(line), output);

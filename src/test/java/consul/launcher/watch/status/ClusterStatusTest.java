@@ -83,13 +83,18 @@ final class ClusterStatusTest {
     }
 
     @Test
-    void namesTheCauseOfARecoveryThatDoesNotWorkAndWarnsOfOneThatIsOffByDefault() {
+    void namesTheCauseOfARecoveryThatDoesNotWorkAndWarnsOfOneThatIsUnknown() {
         assertEquals(
                 List.of("recovery not working: no right"),
                 textsOf("abc", new ProtectionState(ProtectionState.Kind.NOT_WORKING, "no right")));
         assertEquals(
                 List.of("a lost quorum may not be recovered"),
-                textsOf("abc", new ProtectionState(ProtectionState.Kind.OFF, "no tag")));
+                textsOf("abc", new ProtectionState(ProtectionState.Kind.UNKNOWN, "no access")));
+    }
+
+    @Test
+    void findsNothingInAHealthyClusterThatAsksForNoRecovery() {
+        assertEquals(List.of(), textsOf("abc", new ProtectionState(ProtectionState.Kind.OFF, "no tag")));
     }
 
     /// Of a cluster whose leader says that it tolerates a failure.
