@@ -14,10 +14,14 @@ import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Joins the agent, by its API, to the instances that the [JoinPolicy] picks.
 ///
@@ -26,6 +30,26 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
 
     /// No further join is begun after this time. An instance that hangs takes 10 s.
     private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(15);
+
+    /// The result of one round, for the log.
+    ///
+    /// @param failed for each instance its cause, as the end of a sentence; empty where the join itself has failed
+    private record Outcome(Set<String> joined, Map<String, String> failed) {
+
+        /// The same for rounds that fail alike, although each round picks other instances.
+        String kind() {
+            return joined.isEmpty() ? new TreeSet<>(failed.values()).toString() : text();
+        }
+
+        String text() {
+            if (!joined.isEmpty()) {
+                return "joined " + String.join(", ", joined) + ", found by tag";
+            }
+            return failed.entrySet().stream()
+                    .map(failure -> failure.getKey() + failure.getValue())
+                    .collect(Collectors.joining("; ", "found by tag, but can't join yet: ", ""));
+        }
+    }
 
     /// @param why begins each line of the log
     /// @param tagged is asked only if the agent answers
@@ -48,14 +72,14 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
         Decision<List<Ec2Instance>> decision = JoinPolicy.decide(
                 observer.instanceId(), self, members, found.all(), step.call().earlierCalls());
         if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
-            step.info(why + ": " + joinEach(unknown, self));
+            Outcome outcome = joinEach(unknown, self);
+            step.info(why + outcome.kind(), why + ": " + outcome.text());
         }
     }
 
-    /// Returns the outcome, for the log.
-    private String joinEach(List<Ec2Instance> instances, AgentReport self) {
-        List<String> joined = new ArrayList<>();
-        List<String> failed = new ArrayList<>();
+    private Outcome joinEach(List<Ec2Instance> instances, AgentReport self) {
+        Set<String> joined = new TreeSet<>();
+        Map<String, String> failed = new TreeMap<>();
         Instant end = observer.clock().instant().plus(MAX_JOIN_TIME);
         for (Ec2Instance instance : instances) {
             if (observer.clock().instant().isAfter(end)) {
@@ -64,20 +88,17 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
             String address = instance.address().orElseThrow();
             String name = instance.id() + " at " + address;
             if (!self.raft().hasNoData() && !isOfThisCluster(address, self)) {
-                failed.add(name + ", is of another cluster or doesn't say");
+                failed.put(name, ", is of another cluster or doesn't say");
                 continue;
             }
             // The gossip port is assumed to be the same in the whole cluster.
             switch (agent.join(Member.hostAndPort(address, self.agent().member().port()))) {
                 case ApiAnswer.Ok<String> _ -> joined.add(name);
-                case ApiAnswer.Denied(String rule) -> failed.add(name + ", needs " + rule);
-                default -> failed.add(name);
+                case ApiAnswer.Denied(String rule) -> failed.put(name, ", needs " + rule);
+                default -> failed.put(name, "");
             }
         }
-        if (joined.isEmpty()) {
-            return "found by tag, but can't join: " + String.join("; ", failed);
-        }
-        return "joined " + String.join(", ", joined) + ", found by tag";
+        return new Outcome(joined, failed);
     }
 
     private boolean isOfThisCluster(String address, AgentReport self) {

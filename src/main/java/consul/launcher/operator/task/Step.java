@@ -55,7 +55,12 @@ public final class Step {
 
     /// Logs a line, unless it is the one that this task logged last.
     public void info(String line) {
-        logOnce(line, () -> log.info(line));
+        info(line, line);
+    }
+
+    /// @param kind as in [#warn]
+    public void info(String kind, String line) {
+        logOnce(kind, () -> log.info(line));
     }
 
     /// @param kind the same for all lines that report the same problem, whatever times or request ids they contain

@@ -294,4 +294,20 @@ final class RejoinTaskTest {
         pass(later);
         rejoin.poll(leader ? "10.0.0.1:8300" : "");
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 7})
+    void saysOnceThatNoServerCanBeJoined(int servers) {
+        instances = IntStream.range(20, 20 + servers)
+                .mapToObj(number -> instance("i-000000" + number, "10.0.0." + number, Ec2Instance.State.RUNNING))
+                .toList();
+
+        own.denied.add("/v1/agent/join");
+
+        for (int minute = 0; minute < 4; minute++) {
+            pollForAMinute(false);
+        }
+
+        assertEquals(1, log.count("can't join"), log::toString);
+    }
 }
