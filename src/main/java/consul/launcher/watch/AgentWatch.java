@@ -86,7 +86,8 @@ public final class AgentWatch implements SupervisorListener {
         try {
             WatchedAgent agent = opener.apply(control);
             var lastSnapshot = new LastSnapshot(agent, stopTimeout.dividedBy(2), sleeper, log);
-            PollLoop opened = new PollLoop(agent, readyFile, whenInstanceEnds, leave, lastSnapshot, log);
+            PollLoop opened =
+                    new PollLoop(agent, readyFile, whenInstanceEnds, leave, this::isEnding, lastSnapshot, log);
             loop = opened;
             if (!stopped) {
                 opened.run(sleeper, threads);
@@ -96,6 +97,10 @@ public final class AgentWatch implements SupervisorListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private boolean isEnding() {
+        return !stopSignal.isEmpty() || leave.isLeaving();
     }
 
     @Override

@@ -68,8 +68,8 @@ final class DeadVoterPoll {
         }
         warned = true;
         log.warn("no leader can be elected with only " + alive + " of " + voters.size() + " voters alive; missing: "
-                + String.join(", ", missing) + ": start the missing servers again with their data; if they are gone"
-                + " for good, keep this server's data and recover the quorum: see 'consul-launcher recovery status'"
+                + String.join(", ", missing) + ". Keep this server's data. The leader returns with the missing servers,"
+                + " or by a quorum recovery: see 'consul-launcher recovery status'"
                 + " and \"No leader: what to do\" in " + Docs.page("recovery.md"));
     }
 

@@ -8,6 +8,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentProfile;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Asks the agent for its leader, and warns once if the agent's API stays unreachable.
 final class LeaderPoll {
@@ -24,6 +25,7 @@ final class LeaderPoll {
 
     private final AgentProfile profile;
     private final ConsulClient agent;
+    private final BooleanSupplier isEnding;
     private final Log log;
     private final int pollsBeforeWarning;
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
@@ -31,9 +33,10 @@ final class LeaderPoll {
     private int pollsWithoutAnswer;
     private boolean hasEverAnswered;
 
-    LeaderPoll(AgentProfile profile, ConsulClient agent, Log log) {
+    LeaderPoll(AgentProfile profile, ConsulClient agent, BooleanSupplier isEnding, Log log) {
         this.profile = profile;
         this.agent = agent;
+        this.isEnding = isEnding;
         this.log = log;
         this.pollsBeforeWarning = agent.security().usesAutoEncrypt() ? POLLS_FOR_CERTIFICATE : POLLS_BEFORE_WARNING;
     }
@@ -84,7 +87,7 @@ final class LeaderPoll {
             hasEverAnswered = true;
         }
         pollsWithoutAnswer = seen.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
-        if (pollsWithoutAnswer == pollsBeforeWarning) {
+        if (pollsWithoutAnswer == pollsBeforeWarning && !isEnding.getAsBoolean()) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
                     + seen.leader().describe()
                     + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT");

@@ -19,6 +19,7 @@ import consul.launcher.watch.health.WakeRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Polls a supervised agent regularly. Each step of a poll is a class with its own state. A step that fails logs one
 /// line, and is tried again at the next poll.
@@ -60,11 +61,13 @@ final class PollLoop {
     private volatile boolean stopped;
     private boolean hasTakenLastSnapshot;
 
+    /// @param isEnding whether the agent was told to stop or to leave, so that it will lose its leader and its API
     PollLoop(
             WatchedAgent agent,
             ReadyFile readyFile,
             Runnable whenInstanceEnds,
             LeaveProcedure leave,
+            BooleanSupplier isEnding,
             LastSnapshot lastSnapshot,
             Log log) {
         ConsulClient client = agent.client();
@@ -73,8 +76,8 @@ final class PollLoop {
         this.leave = leave;
         this.lastSnapshot = lastSnapshot;
         this.failures = log.withoutRepetitions();
-        this.leaderPoll = new LeaderPoll(agent.profile(), client, log);
-        this.readiness = new ReadinessPoll(agent, readyFile, log);
+        this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, log);
+        this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.healthLoop = new HealthLoop(agent, log);
         this.termination = new TerminationPoll(agent, this::endWithInstance, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);

@@ -12,6 +12,7 @@ import consul.launcher.watch.health.Readiness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Completes each poll's [AgentObservation], logs when the agent's [Readiness] changes, and updates the [ReadyFile].
 final class ReadinessPoll {
@@ -23,6 +24,7 @@ final class ReadinessPoll {
 
     private final WatchedAgent agent;
     private final ReadyFile file;
+    private final BooleanSupplier isEnding;
     private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
@@ -34,8 +36,9 @@ final class ReadinessPoll {
     private boolean leaderWasSlow;
     private boolean stopped;
 
-    ReadinessPoll(WatchedAgent agent, ReadyFile file, Log log) {
+    ReadinessPoll(WatchedAgent agent, ReadyFile file, BooleanSupplier isEnding, Log log) {
         this.agent = agent;
+        this.isEnding = isEnding;
         this.file = file;
         NewServerMark mark = new NewServerMark(agent.files().data());
         this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
@@ -85,6 +88,8 @@ final class ReadinessPoll {
         Optional<String> problem = Readiness.problem(latest);
         if (problem.isEmpty()) {
             changes.info("ready: the agent knows a leader");
+        } else if (isEnding.getAsBoolean()) {
+            changes.info("not ready: the agent is stopping");
         } else if (latest.hasLeader()) {
             problem.filter(_ -> restore.isOver()).ifPresent(text -> changes.info("not ready: " + text));
         } else if (wasReady && latest.leader() instanceof ApiAnswer.Ok) {

@@ -57,10 +57,12 @@ final class RestoreWait {
         if (over) {
             return;
         }
-        log.info("not ready yet: this cluster is new, and may still be restored from a snapshot");
         if (isRestoreDecided() || hasLongBeenSilent()) {
             end();
-        } else if (registeredAt != null && clock.instant().isAfter(registeredAt.plus(RENEWAL_INTERVAL))) {
+            return;
+        }
+        log.info("not ready yet: this cluster is new, and may still be restored from a snapshot");
+        if (registeredAt != null && clock.instant().isAfter(registeredAt.plus(RENEWAL_INTERVAL))) {
             registerRestoreService();
         }
     }

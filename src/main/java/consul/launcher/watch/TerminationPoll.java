@@ -6,6 +6,7 @@ import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.host.metadata.TerminationNotices;
+import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class TerminationPoll {
                 enter(none.inService() ? AgentState.Instance.IN_SERVICE : AgentState.Instance.RUNNING);
             }
             case TerminationNotices.Notice notice -> {
-                announcements.warn("EC2 announces: " + notice.description());
+                announcements.info("EC2 announces: " + notice.description());
                 if (notice.isFinal()) {
                     enter(AgentState.Instance.TERMINATING);
                 }
@@ -91,8 +92,14 @@ final class TerminationPoll {
         if (isLeader && LeavePolicy.leaderWaits(waited)) {
             return false;
         }
-        List<AutopilotServer> servers =
-                agent.client().autopilotHealth().toOptional().orElse(List.of());
-        return !LeavePolicy.waitsForReplacement(servers, waited);
+        return !LeavePolicy.waitsForReplacement(servers(), waited);
+    }
+
+    /// Empty without a leader, as at the end of a leave, since Consul would log the request as an error.
+    private List<AutopilotServer> servers() {
+        if (!AgentObservation.of(agent.client().leader()).hasLeader()) {
+            return List.of();
+        }
+        return agent.client().autopilotHealth().toOptional().orElse(List.of());
     }
 }

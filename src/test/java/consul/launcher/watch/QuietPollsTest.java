@@ -2,16 +2,20 @@ package consul.launcher.watch;
 
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulAgents;
+import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.common.protocol.Duty;
 import consul.launcher.testkit.Eventually;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/// Consul logs each request that fails, so the launcher avoids those.
+/// Consul logs each request that fails, so the launcher avoids those. Its own log stays calm too.
 final class QuietPollsTest extends WithWatch {
 
     @Test
@@ -39,6 +43,44 @@ final class QuietPollsTest extends WithWatch {
         assertInstanceOf(ApiAnswer.Ok.class, new ConsulAgents(agent.open(), _ -> agent.open()).self());
 
         assertEquals(0, asked(LEADER));
+    }
+
+    @Test
+    void neitherWarnsNorAsksAutopilotOnAServerThatIsOutOfItsCluster() {
+        announceTheEndOfAServerThatMayLeave();
+        duties.add(Duty.TERMINATION_HOOK);
+        agent.leader = "";
+        maxPolls = 3;
+
+        watch(AgentRole.SERVER);
+        awaitNotice();
+
+        assertEquals(0, asked("/v1/operator/autopilot/health"));
+        assertFalse(log.has("[WARN]"), log::toString);
+    }
+
+    @Test
+    void doesNotReportTheClosedApiOfAnAgentThatWasToldToStop() {
+        AgentWatch watch = watch(AgentRole.SERVER);
+        awaitLog("ready: the agent knows a leader");
+
+        watch.stopRequested("TERM");
+        agent.close();
+        awaitPolls(12);
+
+        assertFalse(log.has("can't be asked for its leader") || log.has("API can't be reached"), log::toString);
+        assertFalse(Files.exists(ready()));
+    }
+
+    @Test
+    void doesNotCallAClusterNewThatANewServerJoins() {
+        awaitsRestore = true;
+        agent.keys.put(StateClient.CLUSTER_ID, "old");
+
+        watch(AgentRole.SERVER);
+        awaitLog("ready: the agent knows a leader");
+
+        assertFalse(log.has("this cluster is new"), log::toString);
     }
 
     private void pollFortyTimes(AgentRole role) {
