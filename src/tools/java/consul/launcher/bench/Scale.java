@@ -53,7 +53,11 @@ record Scale(Path launcher, Path directory) {
             variables.put("CONSUL_QUORUM_RECOVERY_CONFIRM", "10s");
             variables.put("CONSUL_HTTP_ADDR", SERVER.address() + ":8500");
             LocalAgent agent = cluster.start(SERVER, variables, "-node-id=" + CrowdedAgent.NODE_ID);
-            agent.awaitLog("recovery blocked: an instance that could hold raft state did not answer");
+            Path report = agent.data().resolve("launcher/report");
+            LocalCluster.until(
+                    agent::logTail,
+                    () -> Files.exists(report)
+                            && Files.readString(report).contains("could hold raft state did not answer"));
             agent.awaitLog("no leader: joined ");
 
             ProcessUse own = ProcessUse.ofLauncher(agent);

@@ -355,7 +355,9 @@ enum Scenario {
         stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
         LocalAgent first = stage.launch();
         stage.launch();
-        stage.awaitLog(first, "nobody holds raft state");
+        stage.until(
+                "the report that no data is left",
+                () -> stage.cluster().ask(first, "recovery", "status").stdout().contains("nobody holds raft state"));
         requireNothingApplied(stage);
     }
 

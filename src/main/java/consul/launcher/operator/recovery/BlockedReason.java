@@ -55,9 +55,7 @@ enum BlockedReason implements Obstacle {
             "EC2 does not know a voter's instance, which alone proves nothing",
             "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand" + " ("
                     + Docs.page("recovery.md") + ")"),
-    PROOF_INCOMPLETE(
-            "an instance was seen terminated, but not yet twice at least 30 s apart",
-            "nothing: EC2 is asked again about {}"),
+    PROOF_INCOMPLETE("EC2 says that these instances are terminated, and must say so again after 30 s: {}", ""),
     CONTRADICTION(
             "an instance that was proven dead has answered",
             "find out which agent claims to run on {}, by its node metadata instance-id or else by its node name"),
@@ -104,6 +102,11 @@ enum BlockedReason implements Obstacle {
     BlockedReason(String what, String next) {
         this.what = what;
         this.next = next;
+    }
+
+    /// Whether a decision's text gives this reason, for whatever subjects.
+    boolean isNamedIn(String text) {
+        return text.contains(what.replace("{}", ""));
     }
 
     @Override

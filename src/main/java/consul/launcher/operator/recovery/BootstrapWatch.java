@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,7 +29,7 @@ final class BootstrapWatch {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(6);
 
-    private static final int POLLS_BEFORE_WARNING = 3;
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(10);
 
     /// Consul's default, for a server that doesn't report its RPC port.
     private static final int RPC_PORT = 8300;
@@ -38,6 +39,7 @@ final class BootstrapWatch {
 
     private Instant attemptEnds = Instant.MIN;
     private Instant nextPoll = Instant.MIN;
+    private Optional<Instant> blockedSince = Optional.empty();
     private int polls;
     private long aliveServers;
 
@@ -64,7 +66,11 @@ final class BootstrapWatch {
 
         var policy = new BootstrapPolicy(
                 facts, probe(facts), context.goal(), step.need().since());
-        switch (policy.decide()) {
+        Decision<Permit> decision = policy.decide();
+        if (!(decision instanceof Decision.Blocked)) {
+            blockedSince = Optional.empty();
+        }
+        switch (decision) {
             case Decision.Do(Permit permit) -> bootstrap(permit, step);
             case Decision.Blocked<Permit> blocked -> {
                 warnIfItLasts(blocked, step);
@@ -88,7 +94,9 @@ final class BootstrapWatch {
 
     /// Doesn't warn at once, since another server doesn't answer for a moment while it is restarted to bootstrap.
     private void warnIfItLasts(Decision.Blocked<Permit> blocked, Step step) {
-        if (polls >= POLLS_BEFORE_WARNING) {
+        Instant since = blockedSince.orElse(context.now());
+        blockedSince = Optional.of(since);
+        if (!context.now().isBefore(since.plus(WARNING_DELAY))) {
             step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("bootstrap"));
         }
     }

@@ -60,7 +60,7 @@ public record OutageReport(
 
     /// Whether the recovery lacks only an answer of an agent or of EC2, so that a plan may come back by itself.
     public boolean awaitsAnswer() {
-        return plan.isEmpty() && TEMPORARY.stream().map(BlockedReason::what).anyMatch(text::contains);
+        return plan.isEmpty() && TEMPORARY.stream().anyMatch(reason -> reason.isNamedIn(text));
     }
 
     void write(LauncherFiles files) throws IOException {

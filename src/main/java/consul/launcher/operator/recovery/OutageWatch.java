@@ -75,7 +75,7 @@ final class OutageWatch {
         boolean wasForming = isNew && need.cause() == Need.Cause.STARTING && call.earlierCalls() == 0;
         evidence.sightings.beginWatch(wasForming ? need.since() : context.now());
         OutageWatch outage = new OutageWatch(context, evidence, reporter, verifier, need);
-        reporter.beginOutage(need.since(), outage.confirmedAt);
+        reporter.beginOutage(need, outage.confirmedAt);
         return outage;
     }
 
@@ -158,7 +158,7 @@ final class OutageWatch {
         if (decision instanceof Decision.Do(RecoveryPlan plan)) {
             decision = new Decision.Do<>(snapshots.check(plan));
         }
-        reporter.decision(decision, checkpoint.warning() + snapshots.warning());
+        report(decision);
 
         switch (decision) {
             case Decision.Do(RecoveryPlan plan) -> onPlan(plan, ordered);
@@ -166,6 +166,22 @@ final class OutageWatch {
             case Decision.Blocked<RecoveryPlan> blocked -> onBlocked(blocked, facts);
             case Decision.Nothing<RecoveryPlan> _ -> backOff();
         }
+    }
+
+    private void report(Decision<RecoveryPlan> decision) {
+        if (decision instanceof Decision.Do || !awaitsFirstLeader()) {
+            reporter.decision(decision, checkpoint.warning() + snapshots.warning());
+        } else {
+            reporter.store(decision, "");
+        }
+    }
+
+    /// Whether this is a new server in its first minutes. It has nothing to recover, and it is normal that it waits for
+    /// other servers to start, to bootstrap or to recover.
+    private boolean awaitsFirstLeader() {
+        boolean isNew = need.cause() == Need.Cause.NO_RAFT_DATA
+                || (need.cause() == Need.Cause.STARTING && evidence.beganWithoutRaftData());
+        return isNew && context.now().isBefore(need.since().plus(RecoveryPreparation.BOOT_TIME));
     }
 
     private void onPlan(RecoveryPlan plan, ApplyOrder ordered) {

@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
@@ -58,6 +59,12 @@ final class RecoveryEvidence {
     boolean hadNoRaftData() {
         return own.self() instanceof ApiAnswer.Ok(AgentReport self)
                 && self.raft().hasNoData();
+    }
+
+    /// As [#hadNoRaftData], but also true for a server that has just bootstrapped.
+    boolean beganWithoutRaftData() {
+        return own.self() instanceof ApiAnswer.Ok(AgentReport self)
+                && (self.raft().hasNoData() || self.agent().meta().containsKey(AgentSelf.EMPTY_SINCE));
     }
 
     /// Whether the local agent has heard from a leader since its start. Until then it hasn't applied its log.

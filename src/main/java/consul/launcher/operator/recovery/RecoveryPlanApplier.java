@@ -54,7 +54,7 @@ record RecoveryPlanApplier(
                 reporter.decision(new Decision.Blocked<>(BlockedReason.NO_LOCAL_ANSWER, List.of(), ""), "");
                 return false;
             }
-            context.log().warn("stopping Consul for a quorum recovery");
+            context.log().info("stopping Consul for a quorum recovery");
             Instant stoppedAt = context.now();
             context.consul().stop();
 
@@ -104,8 +104,8 @@ record RecoveryPlanApplier(
         backup.finish();
         context.files().writePlan(plan.hash(), plan.peersJson());
         context.log()
-                .warn("the raft state from before is in " + plan.backupDirectory() + "; starting Consul with plan "
-                        + plan.hash());
+                .info("starting Consul with plan " + plan.hash() + "; the raft state from before is in "
+                        + plan.backupDirectory());
     }
 
     private void startIfStopped() {

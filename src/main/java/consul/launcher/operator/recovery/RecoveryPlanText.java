@@ -2,6 +2,7 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.recovery.RecoveryPlan.DeadServer;
@@ -95,11 +96,31 @@ record RecoveryPlanText(RecoveryPlan plan) {
 
     /// An empty string if a launcher applies the plan, or if none can.
     private String nextStep() {
-        boolean needsCommand = !isModeAuto()
+        return needsCommand() && hasLauncher() ? "Next step: run that command. There is no leader until you do\n" : "";
+    }
+
+    /// Whether the voter's launcher applies the plan without a person, as far as this server can tell.
+    boolean isLeftToLauncher() {
+        return hasLauncher() && !needsCommand();
+    }
+
+    /// What follows the headline of such a plan in the log.
+    String automaticStep() {
+        if (plan.isVoterHere()) {
+            return "the launcher applies this plan by itself, and keeps its details in "
+                    + plan.facts().data().path() + "/" + LauncherFiles.AUDIT;
+        }
+        return "waiting for this plan to be applied " + byLauncher();
+    }
+
+    private boolean needsCommand() {
+        return !isModeAuto()
                 || plan.newerSnapshot().isPresent()
                 || (plan.isVoterHere() && !plan.byHand().isEmpty());
-        boolean hasLauncher = InstanceId.isOne(plan.voter().name());
-        return needsCommand && hasLauncher ? "Next step: run that command. There is no leader until you do\n" : "";
+    }
+
+    private boolean hasLauncher() {
+        return InstanceId.isOne(plan.voter().name());
     }
 
     private boolean isModeAuto() {
@@ -108,7 +129,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
 
     private String byLauncher() {
         String voter = plan.voter().name();
-        if (!InstanceId.isOne(voter)) {
+        if (!hasLauncher()) {
             return "no: " + voter + " has no launcher that knows its instance; run consul snapshot save"
                     + " -stale FILE there, then give it one or take these steps yourself";
         }

@@ -69,9 +69,7 @@ final class RecoveryPlanVerifier {
                     new ApplyProgress(plan.hash(), ApplyProgress.Stage.VERIFIED, ""),
                     "plan " + plan.hash() + " is verified: there is a leader, every entry up to " + lastIndex
                             + " is applied, the servers are as planned");
-            context.log()
-                    .warn("recovered by plan " + plan.hash() + "; loss: "
-                            + plan.loss().text());
+            reporter.recovered(plan);
 
         } else if (!context.now().isBefore(deadline)) {
             List<String> backup = List.of(plan.backupDirectory());
@@ -143,7 +141,11 @@ final class RecoveryPlanVerifier {
     /// The journal is deleted last, or `recovery apply` would conclude that the plan was rolled back.
     private void close(ApplyProgress progress, String result) {
         reporter.attempt("the plan's result can't be recorded", () -> {
-            reporter.audit(result);
+            if (progress.stage() == ApplyProgress.Stage.VERIFIED) {
+                reporter.audit(result);
+            } else {
+                reporter.auditFailure(result);
+            }
             progress.write(context.files());
             context.files().forgetPlan();
         });
@@ -151,7 +153,8 @@ final class RecoveryPlanVerifier {
 
     private void fail(RecoveryPlan plan, String result, Decision<RecoveryPlan> decision) {
         awaited = null;
-        reporter.attempt("the audit log can't be written", () -> reporter.audit("plan " + plan.hash() + " " + result));
+        reporter.attempt(
+                "the audit log can't be written", () -> reporter.auditFailure("plan " + plan.hash() + " " + result));
         reporter.decision(decision, "");
         reporter.progress(plan.hash(), ApplyProgress.Stage.FAILED, RecoveryReporter.headline(decision));
     }

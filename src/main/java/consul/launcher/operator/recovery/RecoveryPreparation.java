@@ -37,7 +37,7 @@ record RecoveryPreparation(
     private static final Duration UNSAVED_PAUSE = Duration.ofSeconds(20);
 
     /// The agents of new instances have started by then.
-    private static final Duration BOOT_TIME = Duration.ofMinutes(5);
+    static final Duration BOOT_TIME = Duration.ofMinutes(5);
 
     /// @param call for the last change of the servers
     Next run(Call call) throws IOException {

@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.protocol.Need;
 import consul.launcher.operator.recovery.ApplyProgress.Stage;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Obstacle;
@@ -37,6 +38,11 @@ final class RecoveryReporter {
     private Optional<Instant> leaderlessSince = Optional.empty();
     private @Nullable Decision<RecoveryPlan> reported;
 
+    /// The gist of the decision that was logged last in this outage; empty if there is none.
+    private String logged = "";
+
+    private boolean hasLostLeader;
+
     /// The latest report, for as long as it couldn't be written. Without it `recovery apply` finds no plan.
     private @Nullable OutageReport unwritten;
 
@@ -59,18 +65,21 @@ final class RecoveryReporter {
         attempt("can't delete the report of an earlier outage", () -> files.delete(LauncherFiles.REPORT));
     }
 
-    void beginOutage(Instant since, Instant decidesAt) {
-        leaderlessSince = Optional.of(since);
+    void beginOutage(Need need, Instant decidesAt) {
+        leaderlessSince = Optional.of(need.since());
+        hasLostLeader = need.cause() == Need.Cause.NO_LEADER;
+        logged = "";
         reported = null;
         write(new OutageReport(
                 context.now(), leaderlessSince, Optional.of(decidesAt), Optional.empty(), Optional.empty(), ""));
     }
 
     void endOutage() throws IOException {
-        if (reported != null) {
+        if (hasLostLeader && reported != null) {
             log.info("there is a leader again");
         }
         reported = null;
+        logged = "";
         warnings.clear();
         files.delete(LauncherFiles.ORDER);
         files.delete(LauncherFiles.REPORT);
@@ -81,6 +90,42 @@ final class RecoveryReporter {
     ///
     /// @param planWarning is printed below a plan
     void decision(Decision<RecoveryPlan> decision, String planWarning) {
+        store(decision, planWarning);
+        if (logged.equals(gist(decision))) {
+            return;
+        }
+        logged = gist(decision);
+        if (decision instanceof Decision.Do(RecoveryPlan plan)) {
+            logPlan(new RecoveryPlanText(plan));
+            logLines(planWarning, log::warn);
+        } else {
+            logLines(headline(decision), levelOf(decision));
+        }
+    }
+
+    /// The whole plan is logged only if a person has to judge it.
+    private void logPlan(RecoveryPlanText text) {
+        if (text.isLeftToLauncher()) {
+            log.warn(text.headline());
+            log.info(text.automaticStep());
+        } else {
+            logLines(text.full(), log::warn);
+        }
+    }
+
+    void recovered(RecoveryPlan plan) {
+        logLines("recovered by plan " + plan.hash() + "; loss: " + plan.loss().text(), log::warn);
+    }
+
+    private static void logLines(String text, Consumer<String> level) {
+        RecoveryStatusText.withoutFractions(text)
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .forEach(level);
+    }
+
+    /// As [#decision], without logging.
+    void store(Decision<RecoveryPlan> decision, String planWarning) {
         if (reported != null && gist(reported).equals(gist(decision))) {
             if (unwritten != null) {
                 write(unwritten);
@@ -97,7 +142,6 @@ final class RecoveryReporter {
             excessLoss = plan.excessLoss();
         }
         write(new OutageReport(context.now(), leaderlessSince, Optional.empty(), hash, excessLoss, text.strip()));
-        text.lines().filter(line -> !line.isEmpty()).forEach(levelOf(decision));
     }
 
     void failure(BlockedReason reason, String subject, Throwable e) {
@@ -108,7 +152,16 @@ final class RecoveryReporter {
 
     /// Logs the first line, and appends all to the audit log.
     void audit(String text) throws IOException {
-        log.warn(text.lines().findFirst().orElse(""));
+        log.info(text.lines().findFirst().orElse(""));
+        appendAudit(text);
+    }
+
+    void auditFailure(String line) throws IOException {
+        log.warn(line);
+        appendAudit(line);
+    }
+
+    private void appendAudit(String text) throws IOException {
         files.appendAudit(context.now() + " " + context.instanceId() + " " + text + "\n");
     }
 
@@ -177,7 +230,7 @@ final class RecoveryReporter {
         return switch (decision) {
             case Decision.Nothing(String why, String detail) -> "no recovery: " + Decision.withDetail(why, detail);
             case Decision.Wait(Instant _, String why, String detail) ->
-                "no recovery: " + Decision.withDetail(why, detail);
+                "no recovery yet: " + Decision.withDetail(why, detail);
             case Decision.Blocked<RecoveryPlan> blocked -> blocked.line("recovery");
             case Decision.Do(RecoveryPlan plan) -> plan.headline();
         };
@@ -199,8 +252,7 @@ final class RecoveryReporter {
     private Consumer<String> levelOf(Decision<RecoveryPlan> decision) {
         return switch (decision) {
             case Decision.Nothing<RecoveryPlan> _, Decision.Wait<RecoveryPlan> _ -> log::info;
-            case Decision.Blocked<RecoveryPlan> blocked
-            when blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE) -> log::info;
+            case Decision.Blocked<RecoveryPlan> blocked when blocked.onlyWaits() -> log::info;
             case Decision.Blocked<RecoveryPlan> blocked when FAILURES.contains(blocked.reason()) -> log::error;
             case Decision.Blocked<RecoveryPlan> _, Decision.Do<RecoveryPlan> _ -> log::warn;
         };

@@ -122,7 +122,8 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
         return Math.max(0, Duration.between(from, to).toSeconds());
     }
 
-    private static String withoutFractions(String text) {
+    /// Cuts the times in a text to whole seconds. The audit log keeps the exact ones.
+    static String withoutFractions(String text) {
         return FRACTION.matcher(text).replaceAll("");
     }
 }

@@ -46,7 +46,7 @@ enum RestoreObstacle implements Obstacle {
     DAMAGED(
             "the newest snapshot can't be verified: {}",
             "restore an older one by hand: consul-launcher snapshot list, then snapshot restore NAME, which erases all that this cluster holds"),
-    LOCKED("another server's launcher holds the lock for the restore", "nothing: it is tried again");
+    LOCKED("another server's launcher holds the lock for the restore", "");
 
     /// A class of its own, since the constants above can't refer to a field of their enum.
     static final class Advice {

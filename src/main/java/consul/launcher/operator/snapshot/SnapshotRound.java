@@ -58,7 +58,9 @@ public record SnapshotRound(
         if (!restore.decided()) {
             return reportPending(restore.text());
         }
-        if (!restore.text().isEmpty()) {
+        if (restore.restored()) {
+            log.info(restore.text());
+        } else if (!restore.text().isEmpty()) {
             log.warn(restore.text());
         }
 

@@ -31,8 +31,16 @@ public sealed interface Decision<A> {
             return withSubjects(reason.nextStep());
         }
 
+        /// Whether the obstacle passes by itself, so that the user has nothing to do.
+        public boolean onlyWaits() {
+            return reason.nextStep().isEmpty();
+        }
+
         /// @param topic such as `recovery`
         public String line(String topic) {
+            if (onlyWaits()) {
+                return "no " + topic + " yet: " + withSubjects(reason.what());
+            }
             return topic + " blocked: " + withDetail(withSubjects(reason.what()), detail) + ". Next: " + nextStep();
         }
 

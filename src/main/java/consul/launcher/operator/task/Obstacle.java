@@ -5,5 +5,6 @@ public interface Obstacle {
 
     String what();
 
+    /// An empty string if the obstacle passes by itself.
     String nextStep();
 }

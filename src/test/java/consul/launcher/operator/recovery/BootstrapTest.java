@@ -331,4 +331,14 @@ final class BootstrapTest {
         assertEquals(BOOTSTRAP, it.did);
         assertFalse(it.disk.texts.containsKey("launcher/founder"));
     }
+
+    @Test
+    void doesNotWarnOfAServerThatIsSilentForAsLongAsARestartTakes() {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), "servers");
+
+        it.poll(it.launcher(), 9);
+
+        assertFalse(it.said.has("[WARN]"), it.said::toString);
+    }
 }

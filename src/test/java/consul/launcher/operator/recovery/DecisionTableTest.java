@@ -180,7 +180,8 @@ class DecisionTableTest {
         assertTrue(key.startsWith(row.decision()), Scene.key(decision) + ": " + RecoveryReporter.headline(decision));
         if (decision instanceof Decision.Blocked<RecoveryPlan> blocked) {
             String next = blocked.nextStep();
-            assertTrue(next.length() > 10 && !next.contains("{}"), next);
+            boolean needsNoStep = blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE);
+            assertTrue(needsNoStep ? next.isEmpty() : next.length() > 10 && !next.contains("{}"), next);
             blocked.subjects()
                     .forEach(subject ->
                             assertTrue(blocked.line("recovery").contains(subject), blocked.line("recovery")));
