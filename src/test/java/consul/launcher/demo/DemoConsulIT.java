@@ -8,9 +8,11 @@ import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +76,24 @@ final class DemoConsulIT {
             assertFalse(demo.isAlive(), demo::toString);
             assertTrue(demo.stdoutSoFar().contains("waiting for a leader"), demo::toString);
             assertTrue(demo.await().exits(0).stdout().endsWith("demo: all checks passed\n"), demo::toString);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void logsNoWarningInTheFirstStartAndADeploymentOfASecureCluster() {
+        Path launcher = Command.LAUNCHER.resolve("consul-launcher");
+        try (Running demo = Command.java(
+                        Main.class, launcher, RealConsul.find().binary(), directory, "--secure", "--check")
+                .start()) {
+            for (String stage : List.of("an error in the first start", "an error in the deployment", "demo: stopped")) {
+                LocalCluster.until(
+                        () -> stage + " of " + demo,
+                        () -> !demo.isAlive() || demo.stdoutSoFar().contains(stage));
+            }
+
+            String output = demo.await().exits(0).stdout();
+            assertTrue(output.contains("ok  no launcher has logged a warning or an error in the deployment"), output);
         }
     }
 

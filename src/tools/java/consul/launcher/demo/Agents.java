@@ -132,6 +132,14 @@ final class Agents {
         return cluster.start(spec, variables);
     }
 
+    /// Replaces an agent's task, as a deployment does, and waits until the next one may follow.
+    void restart(LocalAgent agent) {
+        agent.stop();
+        LocalAgent next = start(agent.spec());
+        LocalCluster.until(next + " to be ready", next::isReady);
+        cluster.awaitFormed();
+    }
+
     /// Writes a script that runs a command as `docker exec` does in the agent's container.
     static void writeExec(Path script, LocalAgent agent) {
         String variables = agent.environment().entrySet().stream()

@@ -31,8 +31,8 @@ public final class Main {
     private static final Duration LOOK = Duration.ofMillis(300);
 
     /// What a launcher says of a recovery, without the details of its plan, which begin with a capital or a blank.
-    private static final Pattern RECOVERY =
-            Pattern.compile("\\[(?:WARN] +launcher: (?=[a-z])|INFO] +launcher: (?=recovery ))(.*)");
+    private static final Pattern RECOVERY = Pattern.compile(
+            "\\[(?:WARN] +launcher: (?=[a-z])|INFO] +launcher: (?=no recovery yet|applying |restored ))(.*)");
 
     private static final boolean COLOUR = "yes".equals(System.getenv("DEMO_COLOUR"));
 
@@ -137,10 +137,22 @@ public final class Main {
     private void check() {
         new Checks(cluster, servers.getFirst()).run();
         if (agents.managementToken().isPresent()) {
+            checkCalmLogs();
             new SecureChecks(cluster, agents.managementToken().get()).runAll(Agents.STRANGER);
             System.out.println("      ok  applications register and resolve, and strangers are refused");
         }
         checksPassed = true;
+    }
+
+    private void checkCalmLogs() {
+        Checks.checkCalmLogs(cluster, "the first start");
+        progress.await("a deployment, which restarts each agent in turn", this::deploy);
+        Checks.checkCalmLogs(cluster, "the deployment");
+    }
+
+    private void deploy() {
+        cluster.running().forEach(agents::restart);
+        servers.replaceAll(server -> cluster.agent(server.spec().id()));
     }
 
     /// The newest one in the store.
