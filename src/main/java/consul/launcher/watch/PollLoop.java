@@ -79,7 +79,7 @@ final class PollLoop {
         this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, log);
         this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.healthLoop = new HealthLoop(agent, log);
-        this.termination = new TerminationPoll(agent, this::endWithInstance, log);
+        this.termination = new TerminationPoll(agent, this::endWithInstance, leave::isLeaving, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessPoll(agent.features(), client, agent.observations(), log);
         this.tokens = new TokenPoll(client, agent.observations(), log);

@@ -142,9 +142,9 @@ final class ReadinessPoll {
     }
 
     /// Consul logs each failed read as an error, so an unreachable leader is tried less and less often. A skipped poll
-    /// returns the previous answer.
+    /// returns the previous answer, and so does each poll of an agent that is stopping.
     private ApiAnswer<String> readFromLeader() {
-        if (backoff.skipsPoll()) {
+        if (isEnding.getAsBoolean() || backoff.skipsPoll()) {
             return lastRead;
         }
         long start = System.nanoTime();

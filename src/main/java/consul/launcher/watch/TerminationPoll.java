@@ -11,6 +11,7 @@ import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Asks the metadata service whether the instance is being terminated. If so, makes a server leave the cluster.
 final class TerminationPoll {
@@ -21,15 +22,17 @@ final class TerminationPoll {
 
     private final WatchedAgent agent;
     private final Runnable whenInstanceEnds;
+    private final BooleanSupplier isLeaving;
     private final Log announcements;
     private final Log failures;
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     private volatile Timed<AgentState.Instance> instance;
 
-    TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, Log log) {
+    TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, BooleanSupplier isLeaving, Log log) {
         this.agent = agent;
         this.whenInstanceEnds = whenInstanceEnds;
+        this.isLeaving = isLeaving;
         this.announcements = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
         this.instance = new Timed<>(AgentState.Instance.RUNNING, agent.clock().instant());
@@ -95,9 +98,10 @@ final class TerminationPoll {
         return !LeavePolicy.waitsForReplacement(servers(), waited);
     }
 
-    /// Empty without a leader, as at the end of a leave, since Consul would log the request as an error.
+    /// Empty during a leave and without a leader, since Consul would hold the request, and then log an error.
     private List<AutopilotServer> servers() {
-        if (!AgentObservation.of(agent.client().leader()).hasLeader()) {
+        if (isLeaving.getAsBoolean()
+                || !AgentObservation.of(agent.client().leader()).hasLeader()) {
             return List.of();
         }
         return agent.client().autopilotHealth().toOptional().orElse(List.of());

@@ -73,6 +73,19 @@ final class QuietPollsTest extends WithWatch {
     }
 
     @Test
+    void readsNothingFromTheLeaderThroughAnAgentThatWasToldToStop() {
+        AgentWatch watch = watch(AgentRole.SERVER);
+        awaitLog("ready: the agent knows a leader");
+        watch.stopRequested("TERM");
+        awaitPolls(1);
+        long reads = asked(LEADER_READ);
+
+        awaitPolls(2);
+
+        assertEquals(reads, asked(LEADER_READ));
+    }
+
+    @Test
     void doesNotCallAClusterNewThatANewServerJoins() {
         awaitsRestore = true;
         agent.keys.put(StateClient.CLUSTER_ID, "old");
