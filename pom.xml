@@ -66,6 +66,8 @@
         <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
         <!-- The optimizing compiler and a concurrent collector would take the cores from the tests and what they start. -->
         <test.frugal>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.frugal>
+        <!-- bin/test turns that compiler on again for the simulator. -->
+        <unit.jit/>
         <!-- Unit tests can resolve no name but localhost. -->
         <test.hosts>-Djdk.net.hosts.file=src/test/resources/hosts</test.hosts>
         <test.metadata>http://127.0.0.1:1</test.metadata>
@@ -327,7 +329,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${surefire.version}</version>
                 <configuration>
-                    <argLine>${test.jvm} ${test.frugal} ${test.hosts}</argLine>
+                    <argLine>${test.jvm} ${test.frugal} ${unit.jit} ${test.hosts}</argLine>
                     <excludedEnvironmentVariables>${test.hidden}</excludedEnvironmentVariables>
                     <environmentVariables>
                         <!-- The AWS SDK reads this from the process. Nothing listens there. -->

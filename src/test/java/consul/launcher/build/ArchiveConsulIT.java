@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The release's archive, packed from the built launcher and unpacked outside the checkout.
+@Tag("slow")
 final class ArchiveConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0a280000000000001", "127.0.128.1");

@@ -8,7 +8,6 @@ import consul.launcher.testkit.Command;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
-/// `pom.xml` on other machines than this one, in a project without the launcher's sources.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// `pom.xml` on other machines than this one, in a project without the launcher's sources.
 @Tag("slow")
 final class MavenProcessIT {
 

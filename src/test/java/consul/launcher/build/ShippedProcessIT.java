@@ -21,10 +21,12 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// That the lists of what is shipped are complete: docs/licences.md, the SBOM, and the modules of the image's Java.
+@Tag("slow")
 final class ShippedProcessIT {
 
     /// Modules that jackson-databind names and the launcher never comes to: annotations of Java beans, and SQL's

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import okhttp3.tls.HeldCertificate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What `doctor` and the log say of real agents that need a person.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class DoctorConsulIT {
 
     private static final String OLD_KEY = "DoctorOldKey0123DoctorOldKey0123";

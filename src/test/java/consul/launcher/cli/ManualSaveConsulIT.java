@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `snapshot save` while raft takes no snapshot.
+@Tag("slow")
 final class ManualSaveConsulIT {
 
     private static final String FIRST = "127.0.194.1";

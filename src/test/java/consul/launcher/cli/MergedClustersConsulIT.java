@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// What `doctor` and `status` say when two clusters without a gossip key have merged in gossip.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class MergedClustersConsulIT {
 
     private static final String NO_KEY = ", and no gossip key (CONSUL_ENCRYPT) keeps the clusters apart";

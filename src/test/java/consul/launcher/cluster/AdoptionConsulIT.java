@@ -14,10 +14,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The launcher on data that the official script's Consul wrote, and with the flags of such a set-up.
+@Tag("slow")
 final class AdoptionConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ad00000000000011", "127.0.77.11");

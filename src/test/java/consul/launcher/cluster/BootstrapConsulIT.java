@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A cluster is bootstrapped only if no earlier one can exist, and every set-up still gets its first leader.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class BootstrapConsulIT extends WithTaggedServers {
 
     private static final String DENY = "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\"}, ";

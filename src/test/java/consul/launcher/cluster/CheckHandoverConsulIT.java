@@ -19,12 +19,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// What becomes of the applications' checks when a waiting launcher takes a client over.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class CheckHandoverConsulIT extends WithSnapshots {
 
     private static final int CLIENT = 4;

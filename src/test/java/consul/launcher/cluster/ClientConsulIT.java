@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// What applications get from the client on their instance on an ordinary day.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ClientConsulIT extends WithSnapshots {
 
     private static final String REGISTER = "/v1/agent/service/register";

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// What `health` makes of a restarted server whose packets to the other voters are dropped, as by a security group.
 /// This class's [#main] plays it in a network namespace.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class CutOffConsulIT {
 
     private static final List<String> ADDRESSES = List.of("127.0.142.1", "127.0.142.2", "127.0.142.3");

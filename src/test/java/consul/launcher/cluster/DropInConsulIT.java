@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The promise that what starts with the official script or an earlier release starts with the launcher: each set-up
 /// takes a write without a person. [DropInSetup] explains the columns.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class DropInConsulIT {
     /// Consul needs a private address to choose, and the build machine may be an EC2 instance.
     private static final String LAPTOP = "ip link add eth0 type veth peer name far0 && ip link set far0 up"

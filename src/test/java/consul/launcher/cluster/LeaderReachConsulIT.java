@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Readiness needs an answer of the leader, and not only its name.
+@Tag("slow")
 final class LeaderReachConsulIT {
 
     private static final LocalAgent.Spec LEADER = LocalAgent.Spec.server("i-0ee00000000000011", "127.0.61.11");

@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Whether lookups with `CONSUL_STALE_LOOKUPS` have all instances of a service.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class LookupsConsulIT extends WithTaggedServers {
 
     private static final int INSTANCES = 10;

@@ -7,12 +7,14 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// What a running client with TLS says between the loss of all servers and a restore by hand.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class LostServersConsulIT extends WithSnapshots {
 
     private static final Pattern NO_SERVER = Pattern.compile("no running instance|no server runs");

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Autopilot keeps as many voters as the cluster is to have.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class MinQuorumConsulIT {
 
     /// What autopilot logs of a failed voter that it keeps, in Consul 1.8 and in later versions.

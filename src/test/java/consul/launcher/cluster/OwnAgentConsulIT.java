@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a launcher says and does to the one agent that it started, and to its data.
+@Tag("slow")
 final class OwnAgentConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", "127.0.3.61");

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What three servers do for their cluster before they stop or leave.
+@Tag("slow")
 final class PlannedStopConsulIT {
 
     private static final List<LocalAgent.Spec> SERVERS = List.of(

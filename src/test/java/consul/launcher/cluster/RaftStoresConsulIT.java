@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// A server whose log is in `raft/wal`, and a Consul that uses `raft/raft.db`. A current Consul plays the older one by
 /// its setting. Consul 1.8 can't write `raft/wal`, so it gets a stand-in for that.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class RaftStoresConsulIT {
 
     @TempDir

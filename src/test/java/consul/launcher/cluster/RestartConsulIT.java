@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// A Consul that the launcher restarts gets what a new task would get. The agents join only by tag, and Consul's own
 /// search fails because of `AWS_ENDPOINT_URL_EC2`.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class RestartConsulIT extends WithSnapshots {
 
     private static final String DEFAULT_TOKEN = "CONSUL_ACL_DEFAULT_TOKEN";

@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The raft index after a restore: above any that a client saw, and within 32 bits where that is possible.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class RestoredIndexConsulIT extends WithSnapshots {
     private static final String WARNING = "32 bits";
 

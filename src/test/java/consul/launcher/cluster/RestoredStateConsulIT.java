@@ -19,12 +19,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// What applications find after a restore: locks, indexes, cached names, and the last writes.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class RestoredStateConsulIT extends WithSnapshots {
 
     @Test

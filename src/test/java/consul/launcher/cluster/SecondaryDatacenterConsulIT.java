@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The primary `dc1` and the secondary `dc2`, of one server each, with ACLs. Their instances have the same tag.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class SecondaryDatacenterConsulIT {
 
     private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";

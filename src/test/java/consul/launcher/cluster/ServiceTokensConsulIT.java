@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Services that are registered without a token, while the cluster's ACLs change.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ServiceTokensConsulIT {
 
     private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";

@@ -10,7 +10,6 @@ import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,10 +25,6 @@ final class SlowDiskConsulIT {
 
     @Test
     void replacesADeadLeaderWhileEachSyncTakes300Milliseconds(@TempDir Path directory) {
-        Command.of("bin/lib/setup", "strace:strace")
-                .allowingDownloads()
-                .run(Duration.ofMinutes(5))
-                .exits(0);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, ADDRESSES)) {
             List<LocalAgent> servers =
                     ADDRESSES.stream().map(address -> start(cluster, address)).toList();

@@ -5,12 +5,14 @@ import consul.launcher.testkit.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The check of the service `consul-snapshot`, where the launcher has to show it.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class SnapshotCheckConsulIT extends WithSnapshots {
 
     /// With three servers, since of two the one that stays has no majority if the other leaves during an election.

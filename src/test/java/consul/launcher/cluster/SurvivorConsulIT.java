@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -49,6 +50,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
         LocalCluster.until(survivor::logTail, () -> survivor.peers().size() == 1 && has(survivor, "old"));
     }
 
+    @Tag("slow")
     @Test
     void namesASnapshotThatIsNewerThanItsLogAndLeavesTheChoiceToYou() {
         prepare("127.0.146.", 3, "");
@@ -87,6 +89,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
     }
 
     /// The other cluster is bootstrapped by a server that doesn't wait, as one without a launcher.
+    @Tag("slow")
     @Test
     void isNeverReadyOnceItHasFollowedTheLeaderOfAnotherCluster() {
         prepare("127.0.147.", 2, "");

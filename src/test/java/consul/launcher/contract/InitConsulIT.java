@@ -7,12 +7,14 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A real Consul as a container has it, in PID and network namespaces of its own, behind each init. Consul logs each
 /// signal, and a second one makes it give up its leave, which its exit code tells.
 @NeedsRoot
+@Tag("slow")
 final class InitConsulIT extends WithScenario {
 
     /// Other combinations are in `InitProcessIT`, with a recorder in the place of Consul.

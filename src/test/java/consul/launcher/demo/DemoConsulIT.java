@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The program behind `bin/demo`, as a process.
 @Order(7)
+@Tag("slow")
 final class DemoConsulIT {
 
     @TempDir
@@ -80,7 +81,6 @@ final class DemoConsulIT {
     }
 
     @Test
-    @Tag("slow")
     void logsNoWarningInTheFirstStartAndADeploymentOfASecureCluster() {
         Path launcher = Command.LAUNCHER.resolve("consul-launcher");
         try (Running demo = Command.java(

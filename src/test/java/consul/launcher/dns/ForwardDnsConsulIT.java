@@ -17,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// The real script with real unbound, Consul, C libraries and Docker. Only dnf and systemctl are stand-ins.
 @NeedsRoot
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ForwardDnsConsulIT {
 
     private static final String WEB = "web.service.consul";

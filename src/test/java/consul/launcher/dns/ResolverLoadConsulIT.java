@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Slow names, many queries and large answers: the resolver answers what the VPC's resolver or Consul would.
 @NeedsRoot
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ResolverLoadConsulIT {
 
     private static final Path PROGRAMS = Path.of("src/test/resources/dns");

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `check-examples` on copies as people make them: edited by hand, incomplete, or misnamed.
+@Tag("slow")
 final class CopiedExamplesProcessIT {
 
     @TempDir

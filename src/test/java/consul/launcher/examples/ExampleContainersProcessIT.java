@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the containers of our own examples have, and `check-examples` doesn't demand of a user's copies.
+@Tag("slow")
 final class ExampleContainersProcessIT {
 
     /// Those of the task definitions and of cluster.yaml, each with the name of its file.

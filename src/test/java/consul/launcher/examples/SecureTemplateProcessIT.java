@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What cluster.yaml creates for the values of its parameters `Acl`, `Tls` and `StandbyClient`.
+@Tag("slow")
 final class SecureTemplateProcessIT {
 
     private static final String TEMPLATE = "docs/examples/cluster.yaml";

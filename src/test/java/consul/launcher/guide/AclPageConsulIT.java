@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The steps and commands of docs/acl.md, on a living cluster of a server and a client.
+@Tag("slow")
 final class AclPageConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", "127.0.5.61");

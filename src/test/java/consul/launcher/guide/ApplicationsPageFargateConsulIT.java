@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Fargate task of docs/applications.md, in a cluster with ACLs and TLS.
+@Tag("slow")
 final class ApplicationsPageFargateConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000011", "127.0.133.11");

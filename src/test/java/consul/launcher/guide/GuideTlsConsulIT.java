@@ -17,12 +17,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// docs/tls.md on three servers and a client. Commands, configuration and steps are read from
 /// the page.
 @Order(8)
+@Tag("slow")
 final class GuideTlsConsulIT {
 
     private static final List<String> SERVERS = List.of("127.0.25.1", "127.0.25.2", "127.0.25.3");

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The flag, the token, the job and the rules of docs/prometheus.md, with a real Prometheus at a secure server.
+@Tag("slow")
 final class PrometheusPageConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000011", "127.0.49.11");

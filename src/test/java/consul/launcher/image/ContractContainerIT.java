@@ -1,6 +1,5 @@
 package consul.launcher.image;
 
-import org.junit.jupiter.api.io.TempDir;
 import static consul.launcher.testkit.Unchecked.list;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /// The contract of `docker-entrypoint.sh`, all of it, where it counts: inside the image, with the image's own shell,

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The alarms of the module, beside those of `cluster.yaml`, which the drill raises.
+@Tag("slow")
 final class AlarmsProcessIT {
 
     @Test

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real agents, started with the command, environment and secrets of the module's task definitions.
+@Tag("slow")
 final class ModuleConsulIT {
 
     private static final List<String> SERVERS = List.of("127.0.127.1", "127.0.127.2", "127.0.127.3");

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The module's IAM policies against what launcher, Consul and ECS ask of AWS.
+@Tag("slow")
 final class ModulePoliciesProcessIT {
 
     /// Consul's own call, for `-retry-join provider=aws`. A client's launcher makes no other.

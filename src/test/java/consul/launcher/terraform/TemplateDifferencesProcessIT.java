@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rights, settings and protections of `cluster.yaml` beside those of the module.
+@Tag("slow")
 final class TemplateDifferencesProcessIT {
 
     private static final Path MEANT = Path.of("src/test/resources/template-differences.txt");

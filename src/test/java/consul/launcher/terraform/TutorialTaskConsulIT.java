@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The task of docs/tutorial.md, as Terraform evaluates it, at a client with ACLs and TLS. The service's port answers
 /// all the time, as it does when another task takes it over. Each test gives the service a name of its own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class TutorialTaskConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000021", "127.0.133.21");

@@ -12,7 +12,8 @@ import java.util.Map;
 ///     quotes in its log
 public record StatusLine(String mark, AlarmFactsProbe probe, ProtectionTracker protections, Log log) {
 
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
+    /// The alarms' period. The property is for tests.
+    private static final Duration INTERVAL = Duration.ofSeconds(Long.getLong("consul.launcher.statusSeconds", 60));
 
     /// Logs until the process ends.
     public void run() {

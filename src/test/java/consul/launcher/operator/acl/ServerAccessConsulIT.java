@@ -18,11 +18,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the tokens that a client has may do, at that client and at a server.
+@Tag("slow")
 final class ServerAccessConsulIT {
 
     /// The token, the agent that is asked, a command of Consul, and the last mode in which it is allowed.

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A plan's way onto the disk of a real Consul, by a process that gets a real SIGKILL after each single change.
+@Tag("slow")
 final class LauncherFilesConsulIT {
 
     private static final String ADDRESS = "127.0.46.1";

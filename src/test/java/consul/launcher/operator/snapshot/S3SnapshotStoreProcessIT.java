@@ -17,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Against an S3 server of somebody else's, which checks signatures.
+@Tag("slow")
 final class S3SnapshotStoreProcessIT {
 
     private static final String ADDRESS = "127.0.91.1";

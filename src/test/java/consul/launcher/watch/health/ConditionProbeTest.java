@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -163,6 +166,8 @@ final class ConditionProbeTest {
     }
 
     /// With its growing pauses between attempts, Consul sometimes takes longer than a hung agent is waited for.
+    @Tag("slow")
+    @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest
     @CsvSource({"CLIENT, " + LEADER, "SERVER, " + LEADER_READ})
     void waitsForARefusalThatComesAfterConsulsLastRetry(AgentRole role, String request) {

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The settings that the start names for servers on Fargate.
+@Tag("slow")
 final class FargateConsulIT {
 
     private static final String NETWORK = "127.47.21.";

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A protection that fails on a running server: the log, `status`, `doctor` and the template's alarms agree.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class FaultsConsulIT {
 
     private static final String INSTANCE = "i-0a47000000000000a";
@@ -110,6 +112,7 @@ final class FaultsConsulIT {
         cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address));
         variables.putAll(cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", List.of(address)));
         variables.put("CONSUL_STATUS_LOG", Alarm.MARK);
+        variables.put("CONSUL_LAUNCHER_JVM_OPTIONS", "-Dconsul.launcher.statusSeconds=2");
     }
 
     private LocalAgent start(String... arguments) {

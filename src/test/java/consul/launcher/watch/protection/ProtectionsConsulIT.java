@@ -32,6 +32,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The reference's table of protections. In each way to start, two servers ask for all of them. The log, `status`,
 /// `doctor` and the status line must say what the cells say, and exactly what is `on` must happen.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class ProtectionsConsulIT {
 
     @TempDir
