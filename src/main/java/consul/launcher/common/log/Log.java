@@ -96,7 +96,8 @@ public final class Log {
 
     /// Logs an unexpected exception, either as the operating system limit that caused it, or as a bug.
     public void bug(String activity, Throwable thrown) {
-        error(ResourceLimits.explain(thrown, activity));
+        // One cause, such as a lack of memory, is a repetition wherever it strikes.
+        write(Level.ERROR, activity + thrown, ResourceLimits.explain(thrown, activity));
     }
 
     /// Warns of a lasting fault, unless it has already been logged since the topic was last [fixed][#fixed].
@@ -121,10 +122,15 @@ public final class Log {
     }
 
     private void write(Level level, String text) {
-        if (!repeats && text.equals(last)) {
+        write(level, text, text);
+    }
+
+    /// @param kind equal for the messages that count as repetitions
+    private void write(Level level, String kind, String text) {
+        if (!repeats && kind.equals(last)) {
             return;
         }
-        last = text;
+        last = kind;
         // Masked here too, since messages of libraries quote variables.
         String masked = UrlMasker.inText(text);
         String oneLine = masked.replace("\n", "\\n").replaceAll("\\p{Cc}", "?");
