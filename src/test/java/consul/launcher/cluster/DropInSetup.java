@@ -27,12 +27,11 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
     /// Takes the test kit's settings away, so that only the row's own are left.
     private static final String ENTRYPOINT = """
             #!/usr/bin/env bash
-            unset CONSUL_LOCAL_CONFIG CONSUL_RETRY_JOIN CONSUL_SERVER BOOTSTRAP_EXPECT %s
-            agent() { exec '%s' run agent "$@"; }
+            unset CONSUL_LOCAL_CONFIG CONSUL_RETRY_JOIN CONSUL_SERVER BOOTSTRAP_EXPECT $UNSET
+            agent() { exec "$LAUNCHER" run agent "$@"; }
             BY_TAG='provider=aws region=eu-central-1 tag_key=Role tag_value=consul'
             ADDRESSES='127.0.0.1 127.0.0.2 127.0.0.3'
-            JOIN_ADDRESSES=$(printf ' -retry-join=%%s' $ADDRESSES)
-            %s
+            JOIN_ADDRESSES=$(printf ' -retry-join=%s' $ADDRESSES)
             """;
 
     /// `DOCKER` is an EC2 instance without ECS. The last four are ECS tasks.
@@ -174,6 +173,8 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
     private void start(LocalCluster cluster, int number, Map<String, String> common, String command) {
         LocalAgent.Spec spec = instance(number);
         Map<String, String> variables = new TreeMap<>(common);
+        variables.put("LAUNCHER", cluster.launcher().toString());
+        variables.put("UNSET", unset());
         variables.put("NAME", "consul-" + number);
         variables.put("ADDRESS", spec.address());
         task(spec.address()).ifPresent(attributes -> {
@@ -182,7 +183,7 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
             variables.put("ECS_CONTAINER_METADATA_URI_V4", cluster.apiEndpoint() + "/ecs/" + id);
         });
         Path script = cluster.share(spec.id()).resolve("entrypoint");
-        Unchecked.io(() -> Files.writeString(script, ENTRYPOINT.formatted(unset(), cluster.launcher(), command)));
+        Unchecked.io(() -> Files.writeString(script, ENTRYPOINT + command));
         Unchecked.io(() -> Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x")));
         cluster.useLauncher(spec, script);
         cluster.start(spec, variables);
