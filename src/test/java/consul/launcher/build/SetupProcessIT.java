@@ -235,7 +235,7 @@ final class SetupProcessIT {
 
     @Test
     void saysFirstWhatNeedsRootAndLeavesOutOnlyTheTestsThatItNames() {
-        String said = command("test").run(PATIENCE).stderr();
+        String said = command("test", "--nightly").run(PATIENCE).stderr();
 
         String beforeFetching = said.substring(0, said.indexOf("fetching"));
         assertTrue(firstLine(said).contains("root"), said);
@@ -244,6 +244,14 @@ final class SetupProcessIT {
         assertTrue(beforeFetching.contains(": JDK 25, Maven, Consul, Prometheus, Terraform and tflint"), said);
         assertTrue(calls().matches("(?s).*mvn [^\n]*excludes=[^ ]*ApplicationsPageFargateConsulIT.* verify\n"), said);
         assertFalse(calls().contains("ApplicationsPageConsulIT"), calls());
+    }
+
+    @Test
+    void namesTheSlowTestsThatItLeavesOutAndFetchesNoneOfTheirTools() {
+        String said = command("test").run(PATIENCE).stderr();
+
+        assertTrue(said.contains("NOT RUN without --slow"), said);
+        assertTrue(said.contains(": JDK 25, Maven, Consul\n"), said);
     }
 
     @Test

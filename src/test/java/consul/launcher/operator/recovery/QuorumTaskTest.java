@@ -243,7 +243,7 @@ final class QuorumTaskTest {
         Instant terminated = it.now;
 
         assertTrue(it.pollUntil(launcher, () -> it.planned().isPresent()), it.said::toString);
-        assertEquals(33, Duration.between(terminated, it.now).toSeconds(), 3.0);
+        assertEquals(33, (double) Duration.between(terminated, it.now).toSeconds(), 3.0);
     }
 
     @Test
