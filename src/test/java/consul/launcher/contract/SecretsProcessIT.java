@@ -113,6 +113,7 @@ final class SecretsProcessIT extends WithScenario {
         "HTTPS_PROXY, ftp://user:HUNTER2@host, doctor agent",
         "CONSUL_RETRY_JOIN, 'http://user:HUNTER2@host,b', plan agent",
     })
+    @NeedsRoot
     void areHiddenInUrls(String variable, String url, String command) {
         scenario.with("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:1")
                 .with(variable, url)

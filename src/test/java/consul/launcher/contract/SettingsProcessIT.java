@@ -165,9 +165,9 @@ final class SettingsProcessIT extends WithScenario {
                 .with("TAG_VALUE", "consul")
                 .with("CONSUL_BIND_INTERFACE", Scenario.NO_INTERFACE);
 
-        Outcome outcome = scenario.runs("consul agent -data-dir=/tmp");
+        Outcome outcome = scenario.runs("consul agent -data-dir=" + scenario.data());
 
-        assertEquals(List.of("agent", "-data-dir=/tmp"), outcome.argv());
+        assertEquals(List.of("agent", "-data-dir=" + scenario.data()), outcome.argv());
         assertEquals(2, outcome.lines("WARN").size(), outcome::toString);
         outcome.assertTells("[WARN]", "gossip key not working: Consul doesn't get CONSUL_ENCRYPT");
         outcome.assertTells(

@@ -3,6 +3,7 @@ package consul.launcher.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.NeedsRoot;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.Command;
@@ -21,6 +22,8 @@ final class ReferenceProcessIT {
 
     private static final Path REFERENCE = Path.of("docs/reference.md");
 
+    /// The page has the image's directories, which only root could create.
+    @NeedsRoot
     @Test
     void planPrintsWhatThePageShows(@TempDir Path bin) throws IOException {
         Path consul = Files.writeString(bin.resolve("consul"), "#!/bin/sh\necho Consul v2.0.4\n");
