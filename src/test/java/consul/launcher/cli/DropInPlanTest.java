@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -128,6 +129,17 @@ final class DropInPlanTest {
 
         assertWarns("Consul joins the tag team-ecs=consul", plan);
         assertWarns("the launcher watches team=consul", plan);
+    }
+
+    @Test
+    void acceptsTheLaunchersTagBesideSeveralOfConsul() {
+        launcher.identity = (_, _) -> new IdentityLookup.Found(Identity.unknown());
+        set("TAG_KEY=team TAG_VALUE=consul");
+        String join = "-retry-join=provider=aws tag_key=zone tag_value=";
+
+        String plan = plan(0, "agent", "-server", join + "a", join + "b");
+
+        assertFalse(plan.contains("Consul joins the tag"), plan);
     }
 
     @Test

@@ -97,11 +97,10 @@ public record Discovery(
             return Map.of();
         }
         Setting first = searches.getFirst();
-        Optional<AgentSettings.Tag> tag = tagOf(first);
+        Optional<AgentSettings.Tag> tag = commonTag(searches);
         Optional<String> region = regionOf(first);
-        boolean allAlike = searches.stream()
-                .allMatch(it -> tagOf(it).equals(tag) && regionOf(it).equals(region));
-        if (tag.isEmpty() || !allAlike) {
+        boolean isOneRegion = searches.stream().allMatch(it -> regionOf(it).equals(region));
+        if (tag.isEmpty() || !isOneRegion) {
             diagnostics.warn(
                     "the launcher can't take the servers' tag from " + first.by() + ", since it needs one tag"
                             + " without wildcards in one region. It can't find lost servers or recover a quorum: set TAG_KEY and TAG_VALUE");
@@ -118,18 +117,21 @@ public record Discovery(
     /// The launcher keeps to its own tag, since Consul's may be a wider one, such as that of all ECS instances.
     private static Map<String, String> otherTag(
             List<Setting> searches, AgentSettings.Tag watched, Diagnostics diagnostics) {
-        for (Setting search : searches) {
-            Optional<String> joined = tagOf(search).map(Discovery::shown);
-            if (joined.isPresent()) {
-                diagnostics.warn(
-                        "Consul joins the tag " + joined.get() + " (" + search.by() + "), but the launcher watches "
-                                + shown(watched)
-                                + " (TAG_KEY and TAG_VALUE). Rejoin and recovery work only if the servers' instances"
-                                + " have the latter: name the same tag in both");
-                return Map.of(Variables.CONSUL_LAUNCHER_OTHER_TAG.name(), joined.get());
-            }
+        Optional<String> joined = commonTag(searches).map(Discovery::shown);
+        if (joined.isEmpty()) {
+            return Map.of();
         }
-        return Map.of();
+        diagnostics.warn("Consul joins the tag " + joined.get() + " ("
+                + searches.getFirst().by() + "), but the"
+                + " launcher watches " + shown(watched) + " (TAG_KEY and TAG_VALUE). Rejoin and recovery work only if"
+                + " the servers' instances have the latter: name the same tag in both");
+        return Map.of(Variables.CONSUL_LAUNCHER_OTHER_TAG.name(), joined.get());
+    }
+
+    /// Empty unless all searches name the same tag, without wildcards.
+    private static Optional<AgentSettings.Tag> commonTag(List<Setting> searches) {
+        var tags = searches.stream().map(Discovery::tagOf).distinct().toList();
+        return tags.size() == 1 ? tags.getFirst() : Optional.empty();
     }
 
     private static String shown(AgentSettings.Tag tag) {

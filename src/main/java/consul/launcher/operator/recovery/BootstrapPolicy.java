@@ -232,7 +232,9 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         }
         Duration patience = patienceWithEc2();
         if (hasWaited(patience)) {
-            return new Decision.Do<>(new Permit(Set.of("EC2 (" + detail + ")")));
+            boolean hasAnswered = facts.ec2().tagged() instanceof Instances;
+            String missing = hasAnswered ? "EC2 that shows this instance with the tag" : "EC2 (" + detail + ")";
+            return new Decision.Do<>(new Permit(Set.of(missing)));
         }
         String why = "EC2 is waited for up to " + patience.toMinutes() + " minutes";
         return new Decision.Wait<>(since.plus(patience), why, detail);

@@ -74,7 +74,8 @@ public final class DefinitionCheck {
                 variables.server().orElse(false) && variables.bootstrapExpect().orElse(0) > 1;
         if (lacksCommand && isOneOfSeveralServers) {
             diagnostics.problem(
-                    "this task has CONSUL_SERVER and BOOTSTRAP_EXPECT, but the image's command agent -dev, which keeps no data and forms no cluster",
+                    "this task has CONSUL_SERVER and BOOTSTRAP_EXPECT, but the image's command agent -dev, which"
+                            + " keeps no data and forms no cluster",
                     "add \"command\": [\"agent\"] to the container definition");
             return;
         }

@@ -51,7 +51,7 @@ record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings find
             flags.add("-advertise");
         }
         if (!flags.isEmpty()) {
-            findings.diagnostics().note(String.join(" and ", flags) + " left to Consul: " + why);
+            findings.diagnostics().note(String.join(" and ", flags) + " not taken from metadata: " + why);
         }
     }
 

@@ -140,6 +140,7 @@ final class BootstrapTest {
         it.groups.put(instance("d"), group);
 
         assertEquals(seconds, secondsUntilBootstrap());
+        assertSaid(instance("d"));
     }
 
     @Test
