@@ -169,12 +169,17 @@ public final class AgentWatch implements SupervisorListener {
     @Override
     public Optional<Duration> beforeStopSignal() {
         PollLoop current = loop;
-        if (current == null || !current.agent().profile().isServer()) {
+        if (current == null) {
+            return Optional.empty();
+        }
+        if (!current.agent().profile().isServer()) {
+            stopOperator(current.agent());
             return Optional.empty();
         }
         // Asked first, since a poll during the transfer may find no leader.
         boolean hasCurrentState = current.isReady();
         current.saveBeforeStop();
+        stopOperator(current.agent());
         try {
             new LeadershipTransfer(current.agent().client(), log).run(threads, stepLimit);
         } catch (InterruptedException e) {
@@ -185,6 +190,14 @@ public final class AgentWatch implements SupervisorListener {
         }
         boolean hasAnswered = new SnapshotBeforeStop(current.agent().client(), log).run(threads, stepLimit);
         return hasAnswered ? graceOf(current.agent()) : Optional.empty();
+    }
+
+    /// Stops the operator, which would report the agent's planned stop as a fault. That of a leaving agent goes on,
+    /// since it may have to complete the termination hook.
+    private void stopOperator(WatchedAgent agent) {
+        if (!leave.isLeaving()) {
+            agent.operators().stop();
+        }
     }
 
     /// The time that a working server gets after its signal. One that doesn't leave has nothing left to write, but

@@ -115,6 +115,17 @@ final class AgentWatchTest extends WithWatch {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"SERVER", "CLIENT"})
+    void stopsTheOperatorBeforeItCanWarnOfTheStoppedAgent(AgentRole role) {
+        AgentWatch watch = watch(role);
+        awaitPolls(1);
+
+        watch.beforeStopSignal();
+
+        assertTrue(operators.stopped);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"memory", "stack", "bug"})
     void leavesAStopToConsulThoughNothingCanBeWatched(String kind) {
         whenOpened = () -> fail(kind);

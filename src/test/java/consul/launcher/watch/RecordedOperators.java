@@ -14,6 +14,7 @@ final class RecordedOperators implements Operators {
 
     private final Set<Need> seen = new CopyOnWriteArraySet<>();
     volatile Runnable whenUpdated = () -> {};
+    volatile boolean stopped;
     volatile boolean closed;
 
     /// One for each distinct need, in order.
@@ -35,6 +36,11 @@ final class RecordedOperators implements Operators {
     @Override
     public boolean isDone(Duty duty) {
         return causes().contains(Need.Cause.LEFT);
+    }
+
+    @Override
+    public void stop() {
+        stopped = true;
     }
 
     @Override

@@ -95,6 +95,11 @@ public final class Dispatcher implements Operators {
         return schedule.hasReplied(duty);
     }
 
+    @Override
+    public void stop() {
+        markClosed().ifPresent(OperatorProcess::kill);
+    }
+
     /// Kills the operator, and withdraws a recovery plan whose `peers.json` Consul hasn't read. Consul has exited by
     /// now.
     @Override

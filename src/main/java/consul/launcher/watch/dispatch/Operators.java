@@ -17,6 +17,9 @@ public interface Operators {
     /// Whether any operator has finished a step of the duty.
     boolean hasReplied(Duty duty);
 
-    /// Stops all work permanently. Call it after Consul has exited. May block for a few seconds.
+    /// Stops all work permanently.
+    void stop();
+
+    /// Stops all work, and cleans up after it. Call it after Consul has exited. May block for a few seconds.
     void close();
 }
