@@ -1,7 +1,7 @@
 #!/usr/bin/dumb-init /bin/sh
 # shellcheck shell=sh
 # The entrypoint of the stand-in for the official image: our own few lines that behave as the official script does (the
-# rules that docs/contract.md keeps), so that there is something to compare the launcher with. Not the official script.
+# rules that docs/internals/contract.md keeps), so that there is something to compare the launcher with. Not the official script.
 set -e
 
 # Prints the first IPv4 address of interface $1, as flag -$2=.

@@ -131,7 +131,7 @@ final class ArchitectureTest {
 
     @Test
     void listsEveryPackageAndDescribesItInTheDocs() throws IOException {
-        String page = Files.readString(Path.of("docs/architecture.md"));
+        String page = Files.readString(Path.of("docs/internals/architecture.md"));
         Set<String> found = MAIN.stream()
                 .filter(type -> !type.getSimpleName().equals("package-info"))
                 .map(type -> type.getPackageName().substring(ROOT.length()))

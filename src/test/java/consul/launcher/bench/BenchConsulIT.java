@@ -38,8 +38,8 @@ final class BenchConsulIT {
 
     @Test
     void measuresTheStartWithASlowMetadataService() throws IOException {
-        Files.createDirectory(root.resolve("docs"));
-        for (String page : List.of("README.md", "docs/benchmarks.md", "docs/availability.md")) {
+        Files.createDirectories(root.resolve("docs/internals"));
+        for (String page : List.of("README.md", "docs/internals/benchmarks.md", "docs/internals/figures.md")) {
             Files.copy(Path.of(page), root.resolve(page));
         }
 

@@ -67,7 +67,7 @@ final class ArchiveConsulIT {
 
     @Test
     void pagesNameTheSourceFilesThatTheyCannotLinkTo() {
-        String page = Unchecked.read(unpacked("docs/contract.md"));
+        String page = Unchecked.read(unpacked("docs/internals/contract.md"));
 
         assertTrue(page.contains("(`src/test/resources/commands.md` in the repository)"), page);
     }

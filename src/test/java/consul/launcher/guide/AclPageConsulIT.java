@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The steps and commands of docs/acl.md, on a living cluster of a server and a client.
+/// The steps and commands of docs/acl.md and docs/rotation.md, on a living cluster of a server and a client.
 @Tag("slow")
 final class AclPageConsulIT {
 
@@ -68,7 +68,7 @@ final class AclPageConsulIT {
     void enablesAclsOnALivingCluster() throws IOException {
         deploy(acl("allow"));
         LocalCluster.until("the ACL system to be ready", () -> server().log().contains("initializing acls"));
-        run("Tokens by hand", Map.of());
+        run("acl.md", "Tokens by hand", Map.of());
         String token = Files.readAllLines(directory.resolve("agent.txt")).stream()
                 .filter(line -> line.startsWith("SecretID"))
                 .map(line -> line.replaceFirst("\\S+\\s+", ""))
@@ -96,7 +96,7 @@ final class AclPageConsulIT {
         deploy(", \"encrypt_verify_incoming\": false");
         deploy("");
 
-        run("The gossip key", Map.of("OLD", FIRST_KEY));
+        run("rotation.md", "The gossip key", Map.of("OLD", FIRST_KEY));
 
         Running.Finished keys =
                 RealConsul.find().run(SERVER.address(), "keyring", "-list").exits(0);
@@ -108,8 +108,8 @@ final class AclPageConsulIT {
     }
 
     /// Runs the commands that the page has below a heading, as they are written.
-    private void run(String heading, Map<String, String> variables) {
-        new DocPage(Path.of("docs/acl.md"))
+    private void run(String page, String heading, Map<String, String> variables) {
+        new DocPage(Path.of("docs", page))
                 .commands(heading)
                 .in(directory)
                 .with(variables)

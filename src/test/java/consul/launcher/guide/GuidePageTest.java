@@ -100,8 +100,8 @@ final class GuidePageTest {
         assertEquals(
                 ReadmeFigures.update(
                         readme,
-                        Files.readString(Path.of("docs/benchmarks.md")),
-                        Files.readString(Path.of("docs/availability.md"))),
+                        Files.readString(Path.of("docs/internals/benchmarks.md")),
+                        Files.readString(Path.of("docs/internals/figures.md"))),
                 readme);
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What docs/guide.md says of a cluster's servers, shown by three that are replaced: first one after the other, then
+/// What the manual says of a cluster's servers, shown by three that are replaced: first one after the other, then
 /// two at once. The tests share the cluster.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

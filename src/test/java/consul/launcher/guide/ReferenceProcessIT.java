@@ -17,10 +17,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What docs/reference.md shows of `plan`, compared with the launcher.
+/// What docs/commands.md shows of `plan`, compared with the launcher.
 final class ReferenceProcessIT {
 
-    private static final Path REFERENCE = Path.of("docs/reference.md");
+    private static final Path REFERENCE = Path.of("docs/commands.md");
 
     /// The page has the image's directories, which only root could create.
     @NeedsRoot

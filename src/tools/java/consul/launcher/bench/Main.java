@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
-/// SECONDS]`. Each part that is measured replaces its section of docs/benchmarks.md, from which the README has its
-/// figures.
+/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, from which the
+/// README has its figures.
 public final class Main {
 
     private static final List<String> PARTS =
@@ -56,7 +56,7 @@ public final class Main {
             System.err.println("  metadata the same as start");
             System.exit(64);
         }
-        Path document = Path.of(args[2], "docs", "benchmarks.md");
+        Path document = Path.of(args[2], "docs/internals/benchmarks.md");
         for (String part : parts) {
             String text = switch (part) {
                 case "start" -> new Starts(launcher, consul, directory).measure(rounds);
@@ -76,9 +76,9 @@ public final class Main {
             Files.writeString(document, replaced(Files.readString(document), part, withoutGoal));
         }
         Path readme = Path.of(args[2], "README.md");
-        String availability = Files.readString(document.resolveSibling("availability.md"));
+        String drills = Files.readString(document.resolveSibling("figures.md"));
         Files.writeString(
-                readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), availability));
+                readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), drills));
         System.exit(0);
     }
 

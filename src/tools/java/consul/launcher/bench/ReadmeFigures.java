@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The figures in README.md, which are taken from docs/benchmarks.md and docs/availability.md.
+/// The figures in README.md, which are taken from docs/internals/benchmarks.md and docs/internals/figures.md.
 public final class ReadmeFigures {
 
     private static final Pattern PLACE =
@@ -17,11 +17,11 @@ public final class ReadmeFigures {
     private ReadmeFigures() {}
 
     /// The README with the figures of these two pages.
-    public static String update(String readme, String benchmarks, String availability) {
+    public static String update(String readme, String benchmarks, String drills) {
         String restart = "`rolling-restart` .*longest time without a write";
-        String servers = from(availability, "| the servers are deployed");
-        String clients = from(availability, "| the clients are deployed");
-        String standby = from(availability, "| `ecs-standby`");
+        String servers = from(drills, "| the servers are deployed");
+        String clients = from(drills, "| the clients are deployed");
+        String standby = from(drills, "| `ecs-standby`");
         String throughClient = "[^|]*\\|[^|]*\\|[^|]*\\| ";
         String table = String.format(
                 Locale.ROOT,
@@ -48,14 +48,14 @@ public final class ReadmeFigures {
                 cell(servers, "failed HTTP lookups", TEMPLATES),
                 cell(clients, "failed DNS lookups", SCRIPT),
                 cell(clients, "failed DNS lookups", TEMPLATES),
-                cell(clients, "failed lookups at [the resolver](dns.md)", TEMPLATES),
+                cell(clients, "failed lookups at [the resolver](../dns.md)", TEMPLATES),
                 cell(clients, "no API on an instance, longest", SCRIPT),
                 cell(clients, "no API on an instance, longest", TEMPLATES),
                 cell(standby, "no API, longest handover"),
-                figure(availability, "\\| 5, Consul's default" + throughClient),
-                figure(availability, "\\| 2, the templates'" + throughClient),
+                figure(drills, "\\| 5, Consul's default" + throughClient),
+                figure(drills, "\\| 2, the templates'" + throughClient),
                 figure(benchmarks, "`majority` \\| leader after the loss: "),
-                cell(availability, "failed lookups afterwards"),
+                cell(drills, "failed lookups afterwards"),
                 figure(benchmarks, "`restored` \\| data back[^:]*: "));
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
     }

@@ -27,7 +27,7 @@ final class SecureDrill {
     /// The leader compares its policies every five minutes.
     private static final Duration LONGEST_WIDE_POLICY = Duration.ofMinutes(7);
 
-    private static final DocPage PAGE = new DocPage(Path.of("docs/acl.md"));
+    private static final DocPage PAGE = new DocPage(Path.of("docs/rotation.md"));
     private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
     private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
     private static final String ACCESS = "CONSUL_SERVER_ACCESS";

@@ -111,7 +111,7 @@ public final class Variables {
     public static final Variable<Duration> CONSUL_STOP_TIMEOUT = declare(
                     "CONSUL_STOP_TIMEOUT", ValueTypes.TIMEOUT, Part.CONTAINER)
             .byDefault("25s")
-            .meaning("time that Consul has to end after a stop signal")
+            .meaning("the longest time that Consul has [to end](stopping.md) after a stop signal")
             .remedy("give seconds, such as 25s, fewer than the container has")
             .addTo(ALL);
 
@@ -120,8 +120,8 @@ public final class Variables {
     public static final Variable<Duration> CONSUL_DATA_DIR_WAIT = declare(
                     "CONSUL_DATA_DIR_WAIT", ValueTypes.TIME, Part.CONTAINER)
             .byDefault("10m")
-            .meaning("how long to wait for [a data directory that is in use](#two-tasks-on-one-volume); `0` for no"
-                    + " wait")
+            .meaning("how long to wait for [a data directory that is in use](deploying.md#two-tasks-on-one-volume);"
+                    + " `0` for no wait")
             .remedy("give a time such as 10m, or 0 for no wait")
             .addTo(ALL);
 
@@ -134,7 +134,7 @@ public final class Variables {
     public static final Variable<Boolean> CONSUL_LAUNCHER_DEBUG = declare(
                     "CONSUL_LAUNCHER_DEBUG", ValueTypes.BOOLEAN, Part.CONTAINER)
             .byDefault("false")
-            .meaning("`true`: [log each request](operations.md#debugging) to the metadata service, AWS and Consul")
+            .meaning("`true`: [log each request](alarms.md#debugging) to the metadata service, AWS and Consul")
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_LAUNCHER_JVM_OPTIONS = declare(
@@ -381,7 +381,7 @@ public final class Variables {
 
     public static final Variable<String> AWS_EXECUTION_ENV = declare(
                     "AWS_EXECUTION_ENV", ValueTypes.TEXT, Part.METADATA)
-            .meaning("ECS sets it. It tells the launcher of [a server on Fargate](#servers-on-fargate)")
+            .meaning("ECS sets it. It tells the launcher of [a server on Fargate](guide.md#servers-on-fargate)")
             .addTo(ALL);
 
     // ---- Recovery of the quorum
@@ -462,7 +462,7 @@ public final class Variables {
 
     public static final Variable<String> CONSUL_LAUNCH_HOOK = declare(
                     "CONSUL_LAUNCH_HOOK", ValueTypes.HOOK_NAME, Part.HOOKS)
-            .meaning("the launch [lifecycle hook](hooks.md), which a new server completes")
+            .meaning("the launch [lifecycle hook](deploying.md#lifecycle-hooks), which a new server completes")
             .remedy(HOOK_REMEDY)
             .addTo(ALL);
 

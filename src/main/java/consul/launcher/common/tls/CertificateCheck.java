@@ -73,7 +73,7 @@ public record CertificateCheck(
 
     private void checkDates(X509Certificate certificate, String source) {
         Instant end = end(certificate);
-        String rotate = "issue a new one (" + Docs.page("acl.md") + ")";
+        String rotate = "issue a new one (" + Docs.page("rotation.md") + ")";
         if (!end.isAfter(now)) {
             problem(source + " expired at " + end, rotate);
         } else if (start(certificate).isAfter(now.plus(CLOCK_SKEW))) {

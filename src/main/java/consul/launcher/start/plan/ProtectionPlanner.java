@@ -57,6 +57,6 @@ record ProtectionPlanner(AgentDefinition agent, Settings settings, Discovery dis
         diagnostics.warn("this server is a task without an EC2 instance, as on Fargate. Unless its data directory"
                 + " outlives the task, a deployment leaves the old servers behind as dead voters, and ends the quorum:"
                 + " set CONSUL_LEAVE=always, the health check 'consul-launcher health' and minimumHealthyPercent 100,"
-                + " and keep snapshots; see \"Servers on Fargate\" in " + Docs.page("reference.md"));
+                + " and keep snapshots; see \"Servers on Fargate\" in " + Docs.page("guide.md"));
     }
 }
