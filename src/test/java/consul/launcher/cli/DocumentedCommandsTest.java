@@ -27,6 +27,7 @@ final class DocumentedCommandsTest {
                 .filter(page -> page.toString().endsWith(".md"))
                 .flatMap(page -> COMMAND.matcher(Unchecked.read(page)).results())
                 .map(found -> found.group(1).strip())
+                .map(command -> command.replaceFirst("^help ", ""))
                 // The launcher starts that one itself, and the help leaves it out.
                 .filter(command -> !command.equals("operate"))
                 .distinct();

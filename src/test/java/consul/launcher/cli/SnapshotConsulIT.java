@@ -78,8 +78,13 @@ final class SnapshotConsulIT {
         assertEquals(0, snapshot("", "save"), () -> err);
         assertTrue(out.matches("saved \\S+_dc1_\\d+_\\S+, \\S+ kB\n"), out);
 
+        assertEquals(0, snapshot("", "list", "--json"), () -> err);
+        CommandsPage.assertDescribes(
+                "snapshot list", new JsonMapper().readTree(out).get(0));
+
         assertEquals(0, snapshot("", "inspect", "--json"), () -> err);
         JsonNode facts = new JsonMapper().readTree(out);
+        CommandsPage.assertDescribes("snapshot inspect", facts);
         String name = facts.get("name").asText();
         assertEquals(2, facts.at("/entries/KVS").asInt(), "the test's key, and the cluster's id: " + out);
         assertEquals(

@@ -77,6 +77,13 @@ final class StatusTest {
     }
 
     @Test
+    void printsTheJsonFieldsOfTheManual() throws IOException {
+        own.leader = "";
+
+        CommandsPage.assertDescribes("status", status("--json").json());
+    }
+
+    @Test
     void waitsByDefaultForAnAgentThatHoldsItsAnswerForSeconds() throws IOException {
         own.leader = "";
         own.onAsked = question -> {
