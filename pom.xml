@@ -465,9 +465,19 @@
                                 </copy>
                                 <copy file="${project.basedir}/LICENSE" todir="${launcher.directory}"/>
                                 <!-- Messages point to these pages. -->
-                                <copy todir="${launcher.directory}/docs">
+                                <sync todir="${launcher.directory}/docs" overwrite="true">
                                     <fileset dir="${project.basedir}/docs"/>
-                                </copy>
+                                </sync>
+                                <!-- A link that leads out of docs would be dead there, so it becomes a file's name. -->
+                                <substitution id="unlinked" expression="\1 (`\2` in the repository)"/>
+                                <replaceregexp match="\[([^\[\]]*)\]\(\.\./([^)]*)\)" flags="g" encoding="UTF-8">
+                                    <substitution refid="unlinked"/>
+                                    <fileset dir="${launcher.directory}/docs" includes="*.md"/>
+                                </replaceregexp>
+                                <replaceregexp match="\[([^\[\]]*)\]\(\.\./\.\./([^)]*)\)" flags="g" encoding="UTF-8">
+                                    <substitution refid="unlinked"/>
+                                    <fileset dir="${launcher.directory}/docs" includes="*/*.md"/>
+                                </replaceregexp>
                                 <chmod perm="755">
                                     <fileset dir="${launcher.directory}" includes="consul-launcher *.sh"/>
                                 </chmod>
@@ -613,7 +623,7 @@
                                 <includes>licences.md</includes>
                             </path>
                             <path>
-                                <from>${project.basedir}/docs</from>
+                                <from>${launcher.directory}/docs</from>
                                 <into>/opt/consul-launcher/docs</into>
                             </path>
                             <path>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.guide.Links;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -15,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +29,6 @@ final class ArchiveConsulIT {
 
     private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0a280000000000001", "127.0.128.1");
     private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0a280000000000002", "127.0.128.2");
-
-    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^:#)]+)[#)]");
 
     @TempDir
     private static Path directory;
@@ -54,15 +51,12 @@ final class ArchiveConsulIT {
 
     @Test
     void pagesLinkOnlyToFilesOfTheArchive() {
-        List<Path> targets = Unchecked.tree(unpacked("")).stream()
-                .filter(file -> file.toString().endsWith(".md"))
-                .filter(page -> !page.startsWith(unpacked("runtime")))
-                .flatMap(ArchiveConsulIT::linkedFiles)
+        List<Path> files = Unchecked.tree(unpacked("")).stream()
+                .filter(file -> !file.startsWith(unpacked("runtime")))
                 .toList();
 
-        assertTrue(targets.contains(unpacked("docs/runbook.md")));
-        assertEquals(
-                List.of(), targets.stream().filter(Files::notExists).distinct().toList());
+        assertTrue(files.contains(unpacked("docs/runbook.md")));
+        assertEquals(List.of(), Links.dead(files));
     }
 
     @Test
@@ -70,13 +64,6 @@ final class ArchiveConsulIT {
         String page = Unchecked.read(unpacked("docs/internals/contract.md"));
 
         assertTrue(page.contains("(`src/test/resources/commands.md` in the repository)"), page);
-    }
-
-    private static Stream<Path> linkedFiles(Path page) {
-        return RELATIVE_LINK
-                .matcher(Unchecked.read(page))
-                .results()
-                .map(link -> page.resolveSibling(link.group(1)).normalize());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.guide.Links;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
@@ -34,6 +35,11 @@ final class ShippedDocsProcessIT {
         for (MatchResult page : pages) {
             assertTrue(Files.isRegularFile(Command.LAUNCHER.resolve("docs/" + page.group(1))), page.group());
         }
+    }
+
+    @Test
+    void installedPagesHaveNoDeadLink() {
+        assertEquals(List.of(), Links.dead(Unchecked.tree(Command.LAUNCHER.resolve("docs"))));
     }
 
     private static List<MatchResult> inSources(Pattern pattern) {

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.bench.ReadmeFigures;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -23,37 +23,37 @@ import org.junit.jupiter.api.Test;
 /// The links, commands and figures on the pages of the documentation.
 final class GuidePageTest {
 
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
     /// Up to the end of the code, a comment or another command.
     private static final Pattern SCRIPT = Pattern.compile("(?<![\\w/.])(bin/[\\w/-]+(?:\\.py)?)([^`#|;\n]*)");
+
+    private static final Pattern IMAGE_TAG = Pattern.compile("(?:hashicorp/consul|/consul-\\w+):(\\d[\\d.]*)");
 
     private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]+");
 
     @Test
-    void linksToPagesAndHeadingsThatExist() throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (Path page : pages()) {
-            Matcher link = LINK.matcher(Files.readString(page));
-            while (link.find()) {
-                Path target = link.group(1).isEmpty()
-                        ? page.toAbsolutePath()
-                        : page.toAbsolutePath().resolveSibling(link.group(1)).normalize();
-                if (!Files.exists(target)
-                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
-                    missing.add(page + " " + link.group());
-                }
-            }
-        }
-        assertEquals(List.of(), missing);
+    void linksToPagesAndHeadingsThatExist() {
+        assertEquals(List.of(), Links.dead(pages()));
     }
 
     @Test
-    void buildsOnTheConsulOfTheBaseImageInTheReadme() throws IOException {
-        Matcher base =
-                Pattern.compile("(?m)^ARG CONSUL_IMAGE=(.*)").matcher(Files.readString(Path.of("Dockerfile.base")));
+    void listsEachPageInTheIndex() {
+        Path index = Path.of("docs/README.md");
+        List<Path> unlisted = new ArrayList<>(pages());
+        unlisted.removeIf(page -> !page.startsWith("docs"));
+        Links.of(index).map(index::resolveSibling).forEach(unlisted::remove);
 
-        assertTrue(base.find());
-        assertTrue(Files.readString(Path.of("README.md")).contains("--consul-image " + base.group(1) + " "));
+        assertEquals(List.of(index), unlisted);
+    }
+
+    @Test
+    void usesOneVersionOfConsulInTheBaseImageAndAllExamples() {
+        Set<String> versions = Stream.of(List.of(Path.of("Dockerfile.base")), pages(), list(Path.of("docs/examples")))
+                .flatMap(List::stream)
+                .flatMap(file -> IMAGE_TAG.matcher(Unchecked.read(file)).results())
+                .map(tag -> tag.group(1))
+                .collect(Collectors.toSet());
+
+        assertEquals(1, versions.size(), versions::toString);
     }
 
     private static List<Path> pages() {
@@ -103,16 +103,5 @@ final class GuidePageTest {
                         Files.readString(Path.of("docs/internals/benchmarks.md")),
                         Files.readString(Path.of("docs/internals/figures.md"))),
                 readme);
-    }
-
-    /// As GitHub makes them.
-    private static Set<String> anchors(Path page) throws IOException {
-        return Files.readAllLines(page).stream()
-                .filter(line -> line.startsWith("#"))
-                .map(line -> line.replaceFirst("#+ ", "")
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w\\- ]", "")
-                        .replace(' ', '-'))
-                .collect(Collectors.toSet());
     }
 }

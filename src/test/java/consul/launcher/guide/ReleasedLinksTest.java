@@ -1,0 +1,61 @@
+package consul.launcher.guide;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The pages and sections that the messages, alarms and templates of a release name. Those outlive their release.
+final class ReleasedLinksTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "acl.md#between-clients-and-servers",
+                "acl.md#servers-with-services-or-dns",
+                "alarms.md#alarms",
+                "availability.md#a-leader-that-dies-without-warning",
+                "datacenters.md#tokens",
+                "dns.md",
+                "guide.md#servers-on-fargate",
+                "move.md#from-another-entry-point",
+                "prometheus.md",
+                "recovery.md#an-empty-cluster",
+                "recovery.md#if-consul-dies-of-a-plan",
+                "recovery.md#no-leader-what-to-do",
+                "recovery.md#the-first-bootstrap",
+                "recovery.md#without-a-launcher",
+                "rotation.md#the-certificate",
+                "runbook.md#another-cluster",
+                "runbook.md#certificate",
+                "runbook.md#damaged-data",
+                "runbook.md#disk",
+                "runbook.md#first",
+                "runbook.md#no-leader",
+                "runbook.md#no-tolerance",
+                "runbook.md#not-working",
+                "runbook.md#old-snapshot",
+                "runbook.md#silence",
+                "runbook.md#silent-server",
+                "runbook.md#two-raft-logs",
+                "runbook.md#waiting",
+                "secrets.md#the-launchers-token",
+                "snapshots.md#the-raft-index",
+                "upgrade.md#with-cloudformation"
+            })
+    void exists(String link) {
+        assertTrue(Links.holds(Path.of("docs/README.md"), link));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acl.md, rotation.md",
+        "guide.md, secrets.md#the-launchers-token",
+        "reference.md, guide.md#servers-on-fargate"
+    })
+    void leadsToATopicThatIsOnAnotherPage(String named, String topic) {
+        assertTrue(Links.of(Path.of("docs", named)).anyMatch(topic::equals));
+    }
+}
