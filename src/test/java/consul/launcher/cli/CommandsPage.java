@@ -35,8 +35,8 @@ final class CommandsPage {
         Set<String> fields = new TreeSet<>();
         output.fieldNames().forEachRemaining(fields::add);
         assertEquals(fields, rows.keySet());
-        fields.removeAll(MAPS);
-        fields.forEach(field -> assertNamesFields(rows.get(field), output.get(field)));
+        rows.keySet().removeAll(MAPS);
+        rows.forEach((field, row) -> assertNamesFields(row, output.get(field)));
     }
 
     private static Map<String, String> rowsByField(String command) {
