@@ -77,8 +77,7 @@ public final class Main {
         }
         Path readme = Path.of(args[2], "README.md");
         String drills = Files.readString(document.resolveSibling("figures.md"));
-        Files.writeString(
-                readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), drills));
+        Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), drills));
         System.exit(0);
     }
 
