@@ -172,7 +172,8 @@ final class SecureDrill {
         String narrow = agentPolicy(server);
         String snapshot = cluster.share("by-hand").resolve("wide.snap").toString();
         writePolicy(server, narrow.replace("operator = \\\"read", "operator = \\\"write"));
-        manage(server, "snapshot", "save", snapshot);
+        // With TLS, Consul may cut off a snapshot that a follower forwards.
+        manage(stage.leader(), "snapshot", "save", snapshot);
         writePolicy(server, narrow);
 
         manage(server, "snapshot", "restore", snapshot);

@@ -77,8 +77,7 @@ final class ConsulNewCluster implements NewCluster {
 
     @Override
     public void save(Path archive) throws IOException {
-        var _ = SnapshotSaver.value(agent.saveSnapshot(archive, _ -> {}), "for a snapshot");
-        var _ = SnapshotArchive.read(archive);
+        var _ = new SnapshotDownload(agent).into(archive);
         requireLock();
     }
 

@@ -107,8 +107,7 @@ record ExistingData(ConsulClient agent) {
     private Map<String, Long> countEntries(ScratchDirectory scratch) throws IOException {
         Path file = scratch.newFile();
         try {
-            var _ = SnapshotSaver.value(agent.saveSnapshot(file, _ -> {}), "for a snapshot");
-            return SnapshotArchive.read(file).entries();
+            return new SnapshotDownload(agent).into(file).entries();
         } finally {
             Files.deleteIfExists(file);
         }

@@ -37,7 +37,7 @@ public final class SnapshotException extends IOException {
         return line;
     }
 
-    /// Whether the snapshot is damaged while the store works, so that an older snapshot is worth trying.
+    /// Whether the snapshot is damaged while the store works, so that another snapshot is worth trying.
     public boolean isDamaged() {
         return damaged;
     }

@@ -28,11 +28,8 @@ public record SnapshotSaver(
     public StoredSnapshot save() throws SnapshotException {
         Path file = temporaryFile(temporary);
         try {
-            ApiAnswer<Path> taken = consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes));
-            value(taken, "for a snapshot into " + file);
+            SnapshotArchive archive = new SnapshotDownload(consul, progress).into(file);
             AgentSelf self = value(consul.self(), "who it is");
-            progress.at("verifying it", 0);
-            SnapshotArchive archive = SnapshotArchive.read(file);
             SnapshotName name = SnapshotName.of(archive, clock.instant(), self.datacenter(), self.version());
             progress.at("storing it", 0);
             return store.put(name, file);

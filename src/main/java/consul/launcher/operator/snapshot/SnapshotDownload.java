@@ -1,0 +1,44 @@
+package consul.launcher.operator.snapshot;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import java.nio.file.Path;
+
+/// Takes a snapshot from Consul into a file, and verifies it.
+///
+/// It asks again for one that was cut off. With TLS, the leader may reset the connection of an agent that forwards the
+/// request before all is sent (hashicorp/consul#6893). That agent then answers with an error, or with half an archive.
+record SnapshotDownload(ConsulClient consul, TransferProgress progress) {
+    private static final int ATTEMPTS = 5;
+
+    SnapshotDownload(ConsulClient consul) {
+        this(consul, (_, _) -> {});
+    }
+
+    SnapshotArchive into(Path file) throws SnapshotException {
+        String lastFailure = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                return once(file);
+            } catch (SnapshotException e) {
+                if (!e.isDamaged()) {
+                    throw e;
+                }
+                lastFailure = e.getMessage();
+            }
+        }
+        throw new SnapshotException("Consul sent no whole snapshot in " + ATTEMPTS + " attempts: " + lastFailure
+                + ": take it on the leader");
+    }
+
+    private SnapshotArchive once(Path file) throws SnapshotException {
+        ApiAnswer<Path> answer = consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes));
+        if (answer instanceof ApiAnswer.Refused<Path> refused && refused.text().contains("connection reset by peer")) {
+            throw SnapshotException.damaged(answer.describe());
+        }
+        SnapshotSaver.value(answer, "for a snapshot into " + file);
+
+        progress.at("verifying it", 0);
+        return SnapshotArchive.read(file);
+    }
+}
