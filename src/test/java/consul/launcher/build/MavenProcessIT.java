@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `pom.xml` on other machines than this one, in a project without the launcher's sources.
+/// `pom.xml` as contributors use it, also on other machines, in a project without the launcher's sources.
 @Tag("slow")
 final class MavenProcessIT {
 
@@ -69,6 +69,20 @@ final class MavenProcessIT {
         String log = run(withoutProc.with("LD_LIBRARY_PATH", JDK + "/lib"));
 
         assertTrue(log.contains("The tests need Linux"), log);
+    }
+
+    @Test
+    void compilesOnlyTheEditedFileForANamedTest() throws IOException {
+        Path sources = Files.createDirectories(project.resolve("src/main/java/sample"));
+        Files.writeString(sources.resolve("Edited.java"), "package sample; class Edited {}");
+        Files.writeString(sources.resolve("Untouched.java"), "package sample; class Untouched {}");
+        Command compile = Command.of("mvn", "-B", "compile", "-Dtest=EditedTest");
+        run(compile);
+
+        Files.writeString(sources.resolve("Edited.java"), "package sample; final class Edited {}");
+        String log = run(compile);
+
+        assertTrue(log.contains("Compiling 1 source file "), log);
     }
 
     private String run(Command maven) {
