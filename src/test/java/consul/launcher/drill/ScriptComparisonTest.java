@@ -26,13 +26,32 @@ final class ScriptComparisonTest {
     }
 
     @Test
-    void countsOnlyOneRouteOfDns() {
+    void leavesTheResolverOutOfTheClientsCount() {
         var answers = new Answers();
         for (Route route : Route.values()) {
             answers.add(route, Verdict.FAILED);
         }
 
-        assertEquals(2, answers.countWithHttp(Route.DNS, Verdict.FAILED));
+        assertEquals(2, answers.countAtClients(Verdict.FAILED));
+    }
+
+    @Test
+    void countsShortAndEmptyAnswersOfOneRouteAsIncomplete() {
+        var answers = new Answers();
+        for (Verdict verdict : Verdict.values()) {
+            answers.add(Route.RESOLVER, verdict);
+            answers.add(Route.DNS, verdict);
+        }
+
+        assertEquals(2, answers.countIncomplete(Route.RESOLVER));
+    }
+
+    /// A client gets six lookups a second by each route.
+    @ParameterizedTest
+    @CsvSource({"184, 182, 2, 196", "182, 184, 2, 196", "100, 184, 2, 196", "0, 0, 1, 6"})
+    void allowsEachClientOneSecondMoreAbsenceThanInTheScriptsWorseRun(
+            long first, long second, int clients, long allowed) {
+        assertEquals(allowed, ScriptComparison.allowedWhileAway(first, second, clients));
     }
 
     @ParameterizedTest

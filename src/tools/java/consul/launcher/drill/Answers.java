@@ -29,12 +29,17 @@ final class Answers {
         all.add(new Answer(route, verdict));
     }
 
-    /// Counts the answers by HTTP, and those by one of the two routes of DNS.
-    long countWithHttp(Route dns, Verdict verdict) {
-        return count(dns, verdict) + count(Route.HTTP, verdict);
+    /// Counts the answers of the clients' own ports, which leaves the resolver out.
+    long countAtClients(Verdict verdict) {
+        return count(Route.DNS, verdict) + count(Route.HTTP, verdict);
     }
 
-    private long count(Route route, Verdict verdict) {
+    /// Counts the short and the empty answers.
+    long countIncomplete(Route route) {
+        return count(route, Verdict.SHORT) + count(route, Verdict.EMPTY);
+    }
+
+    long count(Route route, Verdict verdict) {
         return Collections.frequency(all, new Answer(route, verdict));
     }
 

@@ -120,6 +120,10 @@ final class ComparedCluster implements AutoCloseable {
         return clientAgents.getFirst();
     }
 
+    int clientCount() {
+        return clientAgents.size();
+    }
+
     /// One for each client and route.
     List<Caller> callers() {
         return List.copyOf(callers);

@@ -30,6 +30,11 @@ final class LookupLoad {
         clusters.forEach(cluster -> answers.put(cluster, new Answers()));
     }
 
+    /// How many lookups one client gets by one route in this time.
+    static long lookupsIn(Duration time) {
+        return AT_ONCE * time.dividedBy(PACE);
+    }
+
     Answers answersOf(ComparedCluster cluster) {
         return Objects.requireNonNull(answers.get(cluster));
     }

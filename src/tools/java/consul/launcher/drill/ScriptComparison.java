@@ -17,7 +17,7 @@ record ScriptComparison(
     private static final Duration QUIET_TIME = Duration.ofSeconds(15);
 
     /// By how much the launcher's own start may lengthen the time between two tasks of a client.
-    private static final Duration LONGEST_START = Duration.ofSeconds(2);
+    private static final Duration LONGEST_START = Duration.ofSeconds(1);
 
     static void play(Stage stage) {
         try (var templates = ComparedCluster.ofTemplates(stage);
@@ -43,25 +43,60 @@ record ScriptComparison(
         stage.note("bursts of DNS lookups");
         load.sendBursts();
         load.sendDuring(() -> stage.letPass(QUIET_TIME));
-        compareFailures(phase, load, Route.DNS);
+        compareFailures(phase, load);
         requireWholeAnswers(phase, load);
+        checkResolver(phase, load, 0);
     }
 
     private void deployServers() {
         String phase = "servers' deployment";
         var load = new LookupLoad(clusters());
         load.sendDuring(() -> inAllClusters(ComparedCluster::deployServers));
-        compareFailures(phase, load, Route.DNS);
+        compareFailures(phase, load);
         requireWholeAnswers(phase, load);
+        checkResolver(phase, load, 0);
     }
 
     /// Short and empty answers are allowed here, since Consul drops a client's services while that client is away.
-    /// The templates' DNS is counted at the resolver, which their applications ask.
     private void deployClients() {
+        String phase = "clients' deployment";
         var load = new LookupLoad(clusters());
         load.sendDuring(() -> inAllClusters(ComparedCluster::deployClients));
-        compareFailures("clients' deployment", load, Route.RESOLVER);
+        report(phase, load);
+        compareFailuresAtClients(phase, load, Route.HTTP);
+        compareFailuresAtClients(phase, load, Route.DNS);
         compareTimesWithoutApi();
+        checkResolver(phase, load, allowedIncompleteAtResolver(load));
+    }
+
+    /// Compares one route with the same route of the script.
+    private void compareFailuresAtClients(String phase, LookupLoad load, Route route) {
+        long own = load.answersOf(templates).count(route, Verdict.FAILED);
+        long first = load.answersOf(firstScript).count(route, Verdict.FAILED);
+        long second = load.answersOf(secondScript).count(route, Verdict.FAILED);
+        long allowed = allowedWhileAway(first, second, templates.clientCount());
+        stage.figure(phase + ", failed lookups by " + route, own, allowed);
+    }
+
+    /// The count of the script's worse run, plus the lookups that each client gets in [#LONGEST_START].
+    static long allowedWhileAway(long first, long second, int clients) {
+        return Math.max(first, second) + clients * LookupLoad.lookupsIn(LONGEST_START);
+    }
+
+    /// The script has no resolver, so its port 8600 sets the limit.
+    private long allowedIncompleteAtResolver(LookupLoad load) {
+        long first = load.answersOf(firstScript).countIncomplete(Route.DNS);
+        long second = load.answersOf(secondScript).countIncomplete(Route.DNS);
+        return allowedWhileAway(first, second, templates.clientCount());
+    }
+
+    /// No lookup may fail at the resolver, even while its client is away.
+    private void checkResolver(String phase, LookupLoad load, long allowedIncomplete) {
+        Answers answers = load.answersOf(templates);
+        long failed = answers.count(Route.RESOLVER, Verdict.FAILED);
+        long incomplete = answers.countIncomplete(Route.RESOLVER);
+        stage.figure(phase + ", failed lookups at the resolver", failed, 0);
+        stage.figure(phase + ", short or empty answers at the resolver", incomplete, allowedIncomplete);
     }
 
     private void compareTimesWithoutApi() {
@@ -74,14 +109,17 @@ record ScriptComparison(
         stage.figure(figure + secondScript.name(), second);
     }
 
-    /// @param dns where the DNS lookups of the templates' cluster are counted
-    private void compareFailures(String phase, LookupLoad load, Route dns) {
+    private void report(String phase, LookupLoad load) {
         for (ComparedCluster cluster : clusters()) {
             stage.figure(phase + ", " + cluster.name(), load.answersOf(cluster));
         }
-        long own = load.answersOf(templates).countWithHttp(dns, Verdict.FAILED);
-        long first = load.answersOf(firstScript).countWithHttp(Route.DNS, Verdict.FAILED);
-        long second = load.answersOf(secondScript).countWithHttp(Route.DNS, Verdict.FAILED);
+    }
+
+    private void compareFailures(String phase, LookupLoad load) {
+        report(phase, load);
+        long own = load.answersOf(templates).countAtClients(Verdict.FAILED);
+        long first = load.answersOf(firstScript).countAtClients(Verdict.FAILED);
+        long second = load.answersOf(secondScript).countAtClients(Verdict.FAILED);
         stage.figure(phase + ", failed lookups", own, allowedFailures(first, second));
     }
 
@@ -92,8 +130,7 @@ record ScriptComparison(
 
     private void requireWholeAnswers(String phase, LookupLoad load) {
         Answers answers = load.answersOf(templates);
-        long incomplete =
-                answers.countWithHttp(Route.DNS, Verdict.SHORT) + answers.countWithHttp(Route.DNS, Verdict.EMPTY);
+        long incomplete = answers.countIncomplete(Route.DNS) + answers.countIncomplete(Route.HTTP);
         stage.figure(phase + ", short or empty answers", incomplete, 0);
     }
 
