@@ -7,11 +7,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A lookup at an agent's DNS port or at a resolver: one query for A records by UDP, without a retry (RFC 1035,
+/// A lookup at an agent's DNS port or at a resolver: one query by UDP, without a retry (RFC 1035,
 /// section 4.1).
 public final class Dns {
 
@@ -21,19 +22,25 @@ public final class Dns {
     /// The end of the name, type A, class IN.
     private static final byte[] TYPE_A = {0, 0, 1, 0, 1};
 
+    /// The same with type SRV.
+    private static final byte[] TYPE_SRV = {0, 0, 33, 0, 1};
+
     /// The OPT record of EDNS (RFC 6891), which allows a response of [#LARGEST_RESPONSE] bytes. Without it Consul
     /// answers with three instances at most.
     private static final byte[] EDNS = {0, 0, 41, 0x20, 0, 0, 0, 0, 0, 0, 0};
 
     private static final int LARGEST_RESPONSE = 0x2000;
 
-    /// The bytes of an answer's compressed name, type, class, lifetime and length.
-    private static final int ANSWER_HEAD = 12;
+    /// The bytes of an answer's compressed name, type, class and lifetime.
+    private static final int ANSWER_HEAD = 10;
+
+    /// In the data of an SRV record, behind its priority and weight (RFC 2782).
+    private static final int PORT_AT = 4;
 
     private static final int RESPONSE_CODE_AT = 3;
     private static final int ANSWER_COUNT_AT = 6;
     private static final int NO_SUCH_NAME = 3;
-    private static final int TIMEOUT_MILLIS = 2000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private Dns() {}
 
@@ -58,38 +65,61 @@ public final class Dns {
     ///
     /// @throws IOException if the server doesn't answer in time, or with an error
     public static List<String> resolveAll(String service, InetSocketAddress server) throws IOException {
+        return addressesOf(service + ".service.consul", server, TIMEOUT);
+    }
+
+    /// As above, for any name, such as `web.query.consul`.
+    public static List<String> addressesOf(String name, InetSocketAddress server, Duration timeout) throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (byte[] data : ask(name, TYPE_A, server, timeout)) {
+            addresses.add(InetAddress.getByAddress(data).getHostAddress());
+        }
+        return addresses;
+    }
+
+    /// As above, for the ports in the SRV records of a name.
+    public static List<Integer> portsOf(String name, InetSocketAddress server, Duration timeout) throws IOException {
+        return ask(name, TYPE_SRV, server, timeout).stream()
+                .map(data -> Short.toUnsignedInt(ByteBuffer.wrap(data).getShort(PORT_AT)))
+                .toList();
+    }
+
+    /// Returns the data of each answer.
+    private static List<byte[]> ask(String name, byte[] type, InetSocketAddress server, Duration timeout)
+            throws IOException {
         ByteBuffer message = ByteBuffer.allocate(LARGEST_RESPONSE).put(HEADER);
-        for (String label : (service + ".service.consul").split("\\.")) {
+        for (String label : name.split("\\.", -1)) {
             message.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
-        message.put(TYPE_A);
+        message.put(type);
         int endOfQuestion = message.position();
         message.put(EDNS);
-        exchange(message.array(), message.position(), server);
+        exchange(message.array(), message.position(), server, timeout);
         int code = message.get(RESPONSE_CODE_AT) & 0x0f;
         if (code != 0 && code != NO_SUCH_NAME) {
             throw new IOException("response code " + code);
         }
         message.position(endOfQuestion);
-        return readAddresses(message);
+        return readAnswers(message);
     }
 
-    /// Reads the answers at the buffer's position. Each ends with its address.
-    private static List<String> readAddresses(ByteBuffer response) throws IOException {
-        List<String> addresses = new ArrayList<>();
+    /// Reads the answers at the buffer's position. Each ends with the length of its data, and the data.
+    private static List<byte[]> readAnswers(ByteBuffer response) {
+        List<byte[]> answers = new ArrayList<>();
         for (int i = 0; i < response.getShort(ANSWER_COUNT_AT); i++) {
-            byte[] address = new byte[4];
             response.position(response.position() + ANSWER_HEAD);
-            response.get(address);
-            addresses.add(InetAddress.getByAddress(address).getHostAddress());
+            byte[] data = new byte[response.getShort()];
+            response.get(data);
+            answers.add(data);
         }
-        return addresses;
+        return answers;
     }
 
     /// The response takes the query's place in the buffer.
-    private static void exchange(byte[] buffer, int length, InetSocketAddress server) throws IOException {
+    private static void exchange(byte[] buffer, int length, InetSocketAddress server, Duration timeout)
+            throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.setSoTimeout((int) timeout.toMillis());
             socket.connect(server);
             socket.send(new DatagramPacket(buffer, length));
             socket.receive(new DatagramPacket(buffer, buffer.length));

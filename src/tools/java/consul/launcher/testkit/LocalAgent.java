@@ -309,11 +309,20 @@ public final class LocalAgent {
 
     /// As above, for one that waits no longer than this for a connection, and again for the answer.
     public int put(String path, String body, int millis) {
+        return send("PUT", path, body, millis);
+    }
+
+    /// As [#put], with a POST.
+    public int post(String path, String body) {
+        return send("POST", path, body, ASK_MILLIS);
+    }
+
+    private int send(String method, String path, String body, int millis) {
         try {
             HttpURLConnection connection = open(path);
             connection.setConnectTimeout(millis);
             connection.setReadTimeout(millis);
-            connection.setRequestMethod("PUT");
+            connection.setRequestMethod(method);
             connection.setDoOutput(true);
             connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
             int status = connection.getResponseCode();
