@@ -27,11 +27,9 @@ final class EcsCluster implements AutoCloseable {
         form(stage::launchClient);
     }
 
-    /// As above, and the second client joins only by tag. Before Consul 1.22 it gets addresses too, since the launcher
-    /// leaves a secure client's first search to such a Consul, which can't be pointed at the EC2 mock.
+    /// As above, and the second client joins only by tag.
     void formWithClientByTag() {
-        boolean needsAddresses = stage.cluster().consul().isBefore(1, 22);
-        form(needsAddresses ? stage::launchClient : stage::launchClientByTag);
+        form(stage::launchSecureClientByTag);
     }
 
     private void form(Supplier<LocalAgent> launchSecondClient) {

@@ -62,6 +62,7 @@ final class EcsService implements AutoCloseable {
     private final Random random = new Random(1);
 
     private volatile int revision;
+    private boolean isHalted;
 
     /// The shipped service of a role. The stage's agents of that role get its variables.
     EcsService(Stage stage, LocalAgent.Role role) {
@@ -120,6 +121,17 @@ final class EcsService implements AutoCloseable {
     /// Begins a deployment, whose tasks get the stage's variables as they are now.
     synchronized void beginDeployment() {
         revision++;
+        isHalted = false;
+    }
+
+    /// Stops no further task for the current deployment. A task that it has already stopped is still replaced.
+    synchronized void haltDeployment() {
+        isHalted = true;
+    }
+
+    /// Whether each instance has a healthy task of the newest deployment.
+    boolean isDeployed() {
+        return healthyTasksOf(revision) >= instances.size();
     }
 
     void deploy() {
@@ -252,6 +264,9 @@ final class EcsService implements AutoCloseable {
 
     /// If so, the task no longer counts as healthy.
     private synchronized boolean mayDeploy(LocalAgent task, int started) {
+        if (isHalted) {
+            return false;
+        }
         int others = healthyRevisions.size() - (healthyRevisions.containsKey(task.spec()) ? 1 : 0);
         if (started == revision || others < Math.ceilDiv(instances.size() * template.minimumHealthyPercent(), 100)) {
             return false;

@@ -1,29 +1,32 @@
 package consul.launcher.drill;
 
+import consul.launcher.drill.EcsService.Pace;
+import consul.launcher.drill.HistoryPlan.ClientFault;
+import consul.launcher.drill.HistoryPlan.ServerFault;
+import consul.launcher.drill.HistoryPlan.Step;
+import consul.launcher.drill.HistoryPlan.TotalLoss;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalAgent.Role;
 import consul.launcher.testkit.Running;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A random history: a seed picks faults and their times, while ECS replaces tasks and an application writes through
-/// a client. Then the faults end, and a person does what the launchers advise. The seed fixes the steps, not the
-/// timing of the processes.
+/// A random history of a secure cluster under ECS. The faults of a [HistoryPlan] strike three servers and two clients,
+/// while applications write and look names up. Then the faults end, and a person does what the launchers advise.
+/// [ClientWatch] judges the clients' answers, and [LossOracle] the data.
 final class HistoryDrill {
 
     private static final Duration LIMIT_OF_LOSS = Duration.ofMinutes(5);
-    private static final int STEPS = 5;
-
-    /// Seconds between two steps: in the same moment, within an election, within an outage, about a recovery.
-    private static final List<Integer> PAUSES = List.of(0, 0, 3, 10, 20, 45);
 
     /// How long a person lets the launchers try before each look.
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(70);
@@ -36,63 +39,134 @@ final class HistoryDrill {
     private static final Pattern OUTDATED = Pattern.compile("Next: terminate (i-\\w+)");
 
     private final Stage stage;
-    private final Random random;
-    private final List<String> steps = new ArrayList<>();
+    private final HistoryPlan plan;
+    private final HistoryRestore restore;
+    private final EcsService servers;
+    private final EcsService clients;
+    private final List<LocalAgent> clientAgents = new ArrayList<>();
+    private final List<String> stepsOfPerson = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
     HistoryDrill(Stage stage) {
         this.stage = stage;
-        // The first numbers of Random are alike for seeds that are close.
-        this.random = new Random(new SplittableRandom(stage.seed()).nextLong());
+        this.plan = HistoryPlan.of(stage.seed());
+        this.restore = new HistoryRestore(stage, plan.restoreMode());
+        Pace pace = new Pace(Pace.FAST.speed(), plan.gap(), plan.gap());
+        this.servers = new EcsService(stage, useTemplate(Role.SERVER), pace);
+        // On the fast clock, ECS would replace a broken client within the time that a client has to recover.
+        this.clients = new EcsService(stage, useTemplate(Role.CLIENT).morePatientBy(pace.speed()), pace);
+    }
+
+    /// The shipped service of a role. The stage's agents of that role get its variables.
+    private ServiceTemplate useTemplate(Role role) {
+        ServiceTemplate template = ServiceTemplate.of(stage.cluster().launcher(), role);
+        stage.setForRole(role, template.environment());
+        return template;
     }
 
     void play() {
         stage.figure("seed", stage.seed());
+        stage.figure("restores", plan.restoreMode());
+        stage.figure("steps", plan);
+        stage.note("seed " + stage.seed() + ", restores on " + plan.restoreMode() + ": " + plan);
+        configure();
+        try (servers;
+                clients) {
+            form();
+            playOnFormedCluster();
+        } finally {
+            stage.figure("steps of a person", stepsOfPerson);
+        }
+        if (!failures.isEmpty()) {
+            throw new AssertionError(String.join("\n  ", failures));
+        }
+    }
+
+    private void configure() {
+        Map<String, String> secrets = ClusterSecrets.all(stage.cluster());
+        secrets.forEach(stage::set);
+        stage.cluster().useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
         stage.set("CONSUL_QUORUM_RECOVERY", "auto");
         stage.set("CONSUL_QUORUM_RECOVERY_MAX_LOSS", LIMIT_OF_LOSS.toSeconds() + "s");
-        try (EcsService servers = new EcsService(stage, LocalAgent.Role.SERVER);
-                EcsService clients = new EcsService(stage, LocalAgent.Role.CLIENT)) {
-            form(servers, clients);
-            Instant calm = Instant.now();
-            HistoryFaults faults = new HistoryFaults(stage, servers);
-            strike(faults);
-            mend(faults);
-            Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again");
-            stage.endWrites();
-            stage.awaitSameData();
-            new LossOracle(stage, LIMIT_OF_LOSS).judge(calm);
-            stage.figure(
-                    "tasks replaced",
-                    servers.replaced().size() + clients.replaced().size());
-        } finally {
-            stage.figure("steps", String.join(", ", steps));
-        }
+        restore.configure();
     }
 
-    private void form(EcsService servers, EcsService clients) {
+    private void form() {
         stage.writes().pace(PACE);
-        stage.form(3);
+        stage.form(HistoryPlan.SERVERS);
         stage.servers().forEach(servers::adopt);
-        LocalAgent client = clients.adopt(stage.launchClient());
-        stage.writes().sendThrough(List.of(client));
+        for (int i = 0; i < HistoryPlan.CLIENTS; i++) {
+            clientAgents.add(clients.adopt(stage.launchSecureClientByTag()));
+        }
+        stage.writes().sendThrough(clientAgents);
+    }
+
+    private void playOnFormedCluster() {
+        var catalog = new HistoryCatalog(stage);
+        catalog.register();
+        restore.saveSnapshot();
         servers.awaitHealthy();
         clients.awaitHealthy();
+        try (var watch = new ClientWatch(stage, catalog, clientAgents)) {
+            watch.useNames();
+            Instant calm = Instant.now();
+            var faults = new HistoryFaults(stage, servers, clients, clientAgents);
+            plan.steps().forEach(step -> take(step, faults));
+            faults.end();
+            mend(faults);
+            clients.haltDeployment();
+            check(watch::judge);
+            check(() -> Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again"));
+            stage.endWrites();
+            check(stage::awaitSameData);
+            check(() -> new LossOracle(stage, LIMIT_OF_LOSS, restore.allowedLoss()).judge(calm));
+        }
+        stage.figure(
+                "tasks replaced", servers.replaced().size() + clients.replaced().size());
     }
 
-    private void strike(HistoryFaults faults) {
-        for (int step = 0; step < STEPS; step++) {
-            HistoryFaults.Kind kind = pick(HistoryFaults.MIX);
-            int place = random.nextInt(3);
-            int pause = pick(PAUSES);
-            steps.add(faults.strike(kind, place) + " +" + pause + "s");
-            if (pause > 0) {
-                stage.letPass(Duration.ofSeconds(pause));
+    /// Keeps a failure for the end, so that it doesn't hide those of the later checks.
+    private void check(Runnable check) {
+        try {
+            check.run();
+        } catch (AssertionError e) {
+            failures.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void take(Step step, HistoryFaults faults) {
+        stage.note("step: " + step);
+        switch (step.event()) {
+            case ServerFault fault -> faults.strike(fault, step.place());
+            case ClientFault fault -> faults.strike(fault, step.place());
+            case TotalLoss phase -> enter(phase, faults);
+        }
+        if (step.pause().isPositive()) {
+            stage.letPass(step.pause());
+        }
+    }
+
+    /// The application doesn't write between the loss and the restore, since one key in the new cluster blocks a
+    /// restore.
+    private void enter(TotalLoss phase, HistoryFaults faults) {
+        switch (phase) {
+            case TERMINATE_ALL -> {
+                faults.terminateAll();
+                stage.writes().sendThrough(List.of());
+                restore.noteLoss();
+            }
+            case REPLACE_ALL -> faults.replaceAll();
+            case NEW_LEADER -> {
+                faults.end();
+                stage.until("a leader of the new servers", () -> Stage.knowLeader(stage.servers()));
+                stage.note("the new servers have a leader");
+            }
+            case RESTORE -> {
+                faults.end();
+                restore.complete();
+                stage.writes().sendThrough(clientAgents);
             }
         }
-        faults.end();
-    }
-
-    private <T> T pick(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
     }
 
     private void mend(HistoryFaults hands) {
@@ -118,29 +192,29 @@ final class HistoryDrill {
     }
 
     private boolean isOneCluster() {
-        List<LocalAgent> servers = stage.servers();
-        if (servers.size() != 3 || !servers.stream().allMatch(LocalAgent::isReady)) {
+        List<LocalAgent> agents = stage.servers();
+        if (agents.size() != 3 || !agents.stream().allMatch(LocalAgent::isReady) || !servers.isDeployed()) {
             return false;
         }
-        Optional<String> leader = servers.getFirst().leader();
+        Optional<String> leader = agents.getFirst().leader();
         return leader.isPresent()
-                && servers.stream().allMatch(server -> server.leader().equals(leader))
-                && stage.areVoters(servers.getFirst(), 3);
+                && agents.stream().allMatch(server -> server.leader().equals(leader))
+                && stage.areVoters(agents.getFirst(), 3);
     }
 
     /// Takes the first step that a launcher names.
     private void followAdvice(HistoryFaults hands) {
         for (LocalAgent server : stage.servers()) {
-            Running.Finished plan = stage.cluster().ask(server, "recovery", "plan");
-            if (plan.stdout().contains("By the launcher itself: no")) {
-                steps.add("a person applies a plan");
+            Running.Finished advice = stage.cluster().ask(server, "recovery", "plan");
+            if (advice.stdout().contains("By the launcher itself: no")) {
+                stepsOfPerson.add("applies a plan");
                 Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
                 stage.note("a person applies the plan on " + server + ", with exit code " + said.exitCode());
                 return;
             }
-            Matcher outdated = OUTDATED.matcher(plan.stdout() + plan.stderr());
+            Matcher outdated = OUTDATED.matcher(advice.stdout() + advice.stderr());
             if (outdated.find()) {
-                steps.add("a person terminates an outdated voter");
+                stepsOfPerson.add("terminates an outdated voter");
                 hands.terminate(outdated.group(1));
                 return;
             }

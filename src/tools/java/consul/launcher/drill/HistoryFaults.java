@@ -1,81 +1,46 @@
 package consul.launcher.drill;
 
+import consul.launcher.drill.HistoryPlan.ClientFault;
+import consul.launcher.drill.HistoryPlan.ServerFault;
 import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.InstanceNetwork.Cut;
 import consul.launcher.testkit.InstanceNetwork.Traffic;
 import consul.launcher.testkit.LocalAgent;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/// The faults of a random history. The group has three places, and fills each again whose instance is terminated.
+/// Carries out the faults of a [HistoryPlan]. The servers' group has three places, and fills each again whose instance
+/// is terminated.
 final class HistoryFaults {
 
-    enum Kind {
-        TERMINATE,
-        /// The instance is frozen, and EC2 says `terminated` only later.
-        HANG,
-        STOP,
-        CUT_OFF,
-        /// Nobody reaches its ports, but it reaches theirs.
-        CUT_INBOUND,
-        CUT_OUTBOUND,
-        CUT_GOSSIP,
-        /// Only gossip passes.
-        CUT_RPC_AND_API,
-        /// It and the server in the next place don't reach each other.
-        CUT_PAIR,
-        FULL_DISK,
-        KILL_TASK,
-        KILL_OPERATOR,
-        EC2_DOWN,
-        DEPLOY,
-        /// All faults so far end.
-        END
-    }
-
-    /// What a seed picks from. Mostly it takes two terminations to need a recovery.
-    static final List<Kind> MIX = Stream.concat(
-                    Stream.of(Kind.values()), Collections.nCopies(8, Kind.TERMINATE).stream())
-            .toList();
-
-    private static final Set<Kind> FATAL = Set.of(Kind.TERMINATE, Kind.HANG);
     private static final int HANG_SECONDS = 40;
 
     private final Stage stage;
-    private final EcsService ecs;
+    private final EcsService servers;
+    private final EcsService clients;
     private final InstanceNetwork network;
     private final List<LocalAgent.Spec> places;
-    private final Set<LocalAgent.Spec> holders;
-    private final Set<LocalAgent.Spec> stopped = new HashSet<>();
+    private final List<LocalAgent> clientAgents;
+    private final Set<LocalAgent.Spec> stopped = new LinkedHashSet<>();
     private final List<Runnable> remedies = new ArrayList<>();
 
-    HistoryFaults(Stage stage, EcsService ecs) {
+    HistoryFaults(Stage stage, EcsService servers, EcsService clients, List<LocalAgent> clientAgents) {
         this.stage = stage;
-        this.ecs = ecs;
+        this.servers = servers;
+        this.clients = clients;
+        this.clientAgents = List.copyOf(clientAgents);
         this.network = stage.network();
         this.places =
                 new ArrayList<>(stage.servers().stream().map(LocalAgent::spec).toList());
-        this.holders = new HashSet<>(places);
     }
 
-    /// The last server with the data is never terminated, since there are no snapshots: its task is killed instead.
-    ///
-    /// @return what was done
-    String strike(Kind wanted, int place) {
+    void strike(ServerFault fault, int place) {
         LocalAgent server = stage.cluster().agent(places.get(place).id());
-        stage.servers().stream().filter(LocalAgent::isReady).forEach(ready -> holders.add(ready.spec()));
-        boolean isLastHolder = holders.equals(Set.of(server.spec()));
-        Kind kind = isLastHolder && FATAL.contains(wanted) ? Kind.KILL_TASK : wanted;
-        String step = kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + (place + 1);
-        stage.note("step: " + step);
         String address = server.spec().address();
-        switch (kind) {
+        switch (fault) {
             case TERMINATE -> replace(place, () -> stage.lose(current(server), "terminate"));
             case HANG -> replace(place, () -> stage.terminateSlowly(current(server), HANG_SECONDS));
             case STOP -> stop(server.spec());
@@ -88,11 +53,41 @@ final class HistoryFaults {
             case FULL_DISK -> lasting(on -> stage.fillDisk(server, on));
             case KILL_TASK -> server.kill();
             case KILL_OPERATOR -> server.jvm("operate").ifPresent(ProcessHandle::destroyForcibly);
-            case EC2_DOWN -> lasting(this::breakEc2);
-            case DEPLOY -> ecs.beginDeployment();
+            case EC2_DOWN -> breakEc2("status=503");
+            case DEPLOY -> servers.beginDeployment();
             case END -> end();
         }
-        return step;
+    }
+
+    void strike(ClientFault fault, int place) {
+        LocalAgent client = clientAgents.get(place);
+        switch (fault) {
+            case KILL_CLIENT -> current(client).kill();
+            case RESTART_CLIENT -> restart(client);
+            case RESTART_CLIENT_THROTTLED -> {
+                breakEc2("code=RequestLimitExceeded");
+                restart(client);
+            }
+            case DEPLOY_CLIENTS -> clients.beginDeployment();
+        }
+    }
+
+    private void restart(LocalAgent client) {
+        clients.forget(client.spec());
+        current(client).stop(clients.template().stopTimeout());
+        clients.adopt(stage.restart(current(client)));
+    }
+
+    /// Terminates all servers. Their places stay empty until [#replaceAll].
+    void terminateAll() {
+        places.forEach(this::release);
+        for (LocalAgent.Spec instance : places) {
+            stage.lose(stage.cluster().agent(instance.id()), "terminate");
+        }
+    }
+
+    void replaceAll() {
+        places.replaceAll(_ -> servers.adopt(stage.launch()).spec());
     }
 
     /// Has the group replace an instance.
@@ -106,7 +101,7 @@ final class HistoryFaults {
         remedies.forEach(Runnable::run);
         remedies.clear();
         for (LocalAgent.Spec instance : stopped) {
-            ecs.adopt(stage.restart(stage.cluster().agent(instance.id())));
+            servers.adopt(stage.restart(stage.cluster().agent(instance.id())));
         }
         stopped.clear();
     }
@@ -117,18 +112,21 @@ final class HistoryFaults {
     }
 
     private void replace(int place, Runnable loss) {
-        LocalAgent.Spec instance = places.get(place);
-        if (!stopped.remove(instance)) {
-            ecs.forget(instance);
-        }
-        holders.remove(instance);
+        release(places.get(place));
         loss.run();
-        places.set(place, ecs.adopt(stage.launch()).spec());
+        places.set(place, servers.adopt(stage.launch()).spec());
+    }
+
+    /// Makes sure that nothing starts a task on this instance again.
+    private void release(LocalAgent.Spec instance) {
+        if (!stopped.remove(instance)) {
+            servers.forget(instance);
+        }
     }
 
     private void stop(LocalAgent.Spec instance) {
         if (stopped.add(instance)) {
-            ecs.forget(instance);
+            servers.forget(instance);
             stage.lose(stage.cluster().agent(instance.id()), "stop");
         }
     }
@@ -147,11 +145,9 @@ final class HistoryFaults {
         return places.get((place + 1) % places.size()).address();
     }
 
-    private void breakEc2(boolean broken) {
-        if (broken) {
-            stage.cluster().ec2().command("fault", "api=ec2,status=503,times=-1");
-        } else {
-            stage.cluster().ec2().command("clear", "");
-        }
+    /// @param answer what the mock answers to every call, in the words of its command `fault`
+    private void breakEc2(String answer) {
+        stage.cluster().ec2().command("fault", "api=ec2,times=-1," + answer);
+        remedies.add(() -> stage.cluster().ec2().command("clear", ""));
     }
 }

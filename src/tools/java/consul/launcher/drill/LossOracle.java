@@ -5,17 +5,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The simulator's rules about lost writes, for a real cluster: each lies in the time that an applied plan has stated,
 /// and without a person no plan states more than the limit.
-record LossOracle(Stage stage, Duration limit) {
+///
+/// @param ofRestore the time whose writes a restore may have lost; empty in a history without a restore
+record LossOracle(Stage stage, Duration limit, Optional<Window> ofRestore) {
 
     private static final Pattern BOUND = Pattern.compile("Loss: at most (\\d+) s .*?terminated, until (\\S+Z),");
     private static final String NO_BOUND = "Loss: unknown";
 
-    /// The time in which a plan says that acknowledged writes may be lost.
-    private record Window(Duration length, Instant until) {
+    /// A time in which acknowledged writes may be lost.
+    record Window(Duration length, Instant until) {
 
         boolean has(Instant time) {
             return !time.isBefore(until.minus(length)) && !time.isAfter(until);
@@ -37,10 +40,16 @@ record LossOracle(Stage stage, Duration limit) {
 
         List<Instant> unstated = stage.lostWrites().stream()
                 .filter(write -> windows.stream().noneMatch(window -> window.has(write)))
+                .filter(write -> ofRestore.stream().noneMatch(window -> window.has(write)))
                 .toList();
         if (!unstated.isEmpty()) {
-            throw new AssertionError("%d writes from %s to %s are lost, but the plans state %s"
-                    .formatted(unstated.size(), unstated.getFirst(), unstated.getLast(), windows));
+            throw new AssertionError("%d writes from %s to %s are lost, but the plans state %s, and a restore allows %s"
+                    .formatted(
+                            unstated.size(),
+                            unstated.getFirst(),
+                            unstated.getLast(),
+                            windows,
+                            ofRestore.stream().toList()));
         }
         boolean isAboveLimit = audit.contains(NO_BOUND) || longest(windows).compareTo(limit) > 0;
         Stage.require(!isAboveLimit || wasOrdered(), "a person has accepted the loss above the limit");

@@ -93,7 +93,7 @@ enum Scenario {
     RESTORE_HANG("the operator is frozen at each step of a restore"),
     RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
-    HISTORY("under ECS a seed mixes the faults: one cluster is left, and no more is lost than a plan has stated"),
+    HISTORY("under ECS a seed mixes the faults: one cluster is left, clients answer right, and no loss is unstated"),
     FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
     FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
     FAILOVER_2("the same with raft_multiplier 2, the templates': the median loss is at most 5 s"),

@@ -91,6 +91,20 @@ record ServiceTemplate(
                 minimumHealthyPercent);
     }
 
+    /// The same, but the check may fail for so many times as long before the task is replaced.
+    ServiceTemplate morePatientBy(int factor) {
+        return new ServiceTemplate(
+                environment,
+                check,
+                interval,
+                timeout,
+                startPeriod.multipliedBy(factor),
+                retries * factor,
+                stopTimeout,
+                restartAttemptPeriod,
+                minimumHealthyPercent);
+    }
+
     /// The same times and rules for a task of the official script, which has none of the launcher's variables.
     ServiceTemplate forScript(String scriptCheck) {
         return new ServiceTemplate(
