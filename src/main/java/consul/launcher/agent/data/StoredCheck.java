@@ -43,7 +43,11 @@ public record StoredCheck(String file, JsonNode stored) {
     private static final Set<String> LABELS = Set.of("CheckID", "Name", "Status", "Notes");
 
     /// The headers that are known to hold no secret.
-    private static final Set<String> PLAIN_HEADERS = Set.of("host", "accept", "content-type", "user-agent");
+    private static final Set<String> PLAIN_HEADERS = Set.of("""
+            accept accept-charset accept-encoding accept-language cache-control connection content-type forwarded host
+            origin pragma user-agent x-forwarded-for x-forwarded-host x-forwarded-port x-forwarded-prefix
+            x-forwarded-proto x-forwarded-scheme x-forwarded-ssl x-real-ip x-requested-with
+            """.split("\\s+"));
 
     public String id() {
         return stored.at("/Check/CheckID").asText();
@@ -99,8 +103,8 @@ public record StoredCheck(String file, JsonNode stored) {
         return Optional.of(definition).filter(check -> check.has("interval"));
     }
 
-    /// `/v1/agent/self` shows the headers and the body of a configured check, and no endpoint those of a stored one.
-    /// The URL is in each check's output anyway.
+    /// `/v1/agent/self` shows the headers and the body of a check in the configuration. No endpoint shows them for a
+    /// stored check. The URL doesn't count, since each check's output has it anyway.
     private boolean maySendSecret() {
         boolean hasOtherHeader = stored.at("/ChkType/Header")
                 .propertyStream()

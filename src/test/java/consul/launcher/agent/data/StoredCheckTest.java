@@ -6,6 +6,7 @@ import consul.launcher.common.json.Json;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoredCheckTest {
@@ -32,6 +33,23 @@ final class StoredCheckTest {
             })
     void hasNoDefinitionUnlessItWouldRunTheSame(String fields) {
         assertEquals(Optional.empty(), stored(fields).definition("passing"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "X-Forwarded-Proto, true",
+        "x-forwarded-host, true",
+        "Accept-Encoding, true",
+        "Cache-Control, true",
+        "Authorization, false",
+        "Cookie, false",
+        "X-Forwarded-Access-Token, false"
+    })
+    void hasADefinitionOnlyIfItsHeadersAreKnownToHoldNoSecret(String header, boolean isDefined) {
+        StoredCheck check = stored("""
+                "HTTP": "http://db/", "Interval": 5000000000, "Header": {"%s": ["value"]}""".formatted(header));
+
+        assertEquals(isDefined, check.definition("passing").isPresent());
     }
 
     private static StoredCheck stored(String fields) {
