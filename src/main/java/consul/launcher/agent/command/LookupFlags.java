@@ -1,5 +1,7 @@
 package consul.launcher.agent.command;
 
+import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.AgentSettings;
@@ -13,6 +15,10 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
 
     /// Consul's own limit for answers by DNS: ten years.
     private static final String ANY_AGE = "87600h";
+
+    /// The cache can't watch a prepared query, and by default keeps its first answer for ever (hashicorp/consul#7073).
+    /// This key doesn't apply to services and nodes.
+    private static final String QUERY_MAX_AGE = "-hcl=dns_config{cache_max_age=\"1s\"}";
 
     private static final String NOT_FOR_DNS = AgentSettings.STALE_LOOKUPS + " not used for DNS: ";
 
@@ -33,18 +39,20 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
             diagnostics.warn(NOT_FOR_DNS + fault.get());
             return List.of();
         }
-        return ifStale("dns_config{use_cache=true}");
+        Origin origin = Origin.variable(AgentSettings.STALE_LOOKUPS);
+        Flag cache = Flag.of(origin, AgentArguments.DNS_CACHE);
+        if (agent.explicit().has(ConsulOption.DNS_CACHE_MAX_AGE)) {
+            return List.of(cache);
+        }
+        return List.of(cache, Flag.of(origin, QUERY_MAX_AGE));
     }
 
     /// Lets any server answer catalog and health reads, as it does for DNS.
     List<Flag> staleReads() {
-        return ifStale("discovery_max_stale=\"" + ANY_AGE + "\"");
-    }
-
-    private List<Flag> ifStale(String setting) {
         if (!agent.variables().staleLookups()) {
             return List.of();
         }
+        String setting = "discovery_max_stale=\"" + ANY_AGE + "\"";
         return List.of(Flag.of(Origin.variable(AgentSettings.STALE_LOOKUPS), "-hcl=" + setting));
     }
 

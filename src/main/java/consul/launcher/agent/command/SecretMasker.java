@@ -24,7 +24,7 @@ public final class SecretMasker {
     private static final String OWN_HCL = "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]"
             + "|limits[{]http_max_conns_per_client=[0-9]++[}]|autopilot[{]min_quorum=[0-9]++[}]"
             + "|performance[{]raft_multiplier=[0-9]++[}]|bootstrap_expect=0"
-            + "|limits[{]rpc_handshake_timeout=\"0s\"[}]"
+            + "|limits[{]rpc_handshake_timeout=\"0s\"[}]|dns_config[{]cache_max_age=\"1s\"[}]"
             + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
 
     private static final String HCL = "hcl(?!.(?:" + OWN_HCL + ")$)";

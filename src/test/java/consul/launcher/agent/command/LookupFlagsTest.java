@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 final class LookupFlagsTest {
 
     private static final String CACHE = "-hcl=dns_config{use_cache=true}";
+    private static final String MAX_AGE = "-hcl=dns_config{cache_max_age=\"1s\"}";
     private static final String STALE = "-hcl=discovery_max_stale=\"87600h\"";
     private static final String RECONNECT = "-hcl=advertise_reconnect_timeout=\"900s\"";
     private static final String MULTIPLIER = "-hcl=performance{raft_multiplier=1}";
@@ -23,8 +24,8 @@ final class LookupFlagsTest {
 
     @Test
     void turnsTheDnsCacheAndStaleReadsOn() {
-        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
-        assertEquals(List.of(CACHE, STALE), settings("CONSUL_STALE_LOOKUPS=true minor=8 agent"));
+        assertEquals(List.of(CACHE, MAX_AGE, STALE), settings("CONSUL_STALE_LOOKUPS=true agent"));
+        assertEquals(List.of(CACHE, MAX_AGE, STALE), settings("CONSUL_STALE_LOOKUPS=true minor=8 agent"));
     }
 
     @Test
@@ -35,7 +36,7 @@ final class LookupFlagsTest {
 
         assertEquals(List.of(STALE), settings(current));
         assertTrue(current.warnings().toString().contains("loses healthy instances"), current.warnings()::toString);
-        assertEquals(List.of(CACHE, STALE), settings(older));
+        assertEquals(List.of(CACHE, MAX_AGE, STALE), settings(older));
     }
 
     @Test
@@ -45,7 +46,29 @@ final class LookupFlagsTest {
                         "CONSUL_LOCAL_CONFIG",
                         "{\"discovery_max_stale\": \"5s\", \"advertise_reconnect_timeout\": \"1h\"}");
 
-        assertEquals(List.of(CACHE), settings(draft));
+        assertEquals(List.of(CACHE, MAX_AGE), settings(draft));
+    }
+
+    @Test
+    void leavesTheAgeOfCachedQueriesToTheUsersConfiguration() {
+        String line = "CONSUL_STALE_LOOKUPS=true agent";
+        String ownAge = "{\"dns_config\": {\"cache_max_age\": \"5s\"}}";
+        String ownCache = "{\"dns_config\": {\"use_cache\": true}}";
+
+        assertEquals(List.of(CACHE, STALE), settings(Draft.of(line).set("CONSUL_LOCAL_CONFIG", ownAge)));
+        assertEquals(List.of(STALE), settings(Draft.of(line).set("CONSUL_LOCAL_CONFIG", ownCache)));
+    }
+
+    @Test
+    void leavesTheDnsCacheOffAtAServerThatServesNoStreams() {
+        String own = "{\"rpc\": {\"enable_streaming\": false}}";
+        Draft server =
+                Draft.of("CONSUL_STALE_LOOKUPS=true minor=10 agent -server").set("CONSUL_LOCAL_CONFIG", own);
+        Draft client = Draft.of("CONSUL_STALE_LOOKUPS=true minor=10 agent").set("CONSUL_LOCAL_CONFIG", own);
+
+        assertEquals(List.of(STALE), settings(server));
+        assertTrue(server.warnings().toString().contains("remove rpc.enable_streaming"), server.warnings()::toString);
+        assertEquals(List.of(CACHE, MAX_AGE, STALE), settings(client));
     }
 
     @Test
@@ -87,8 +110,8 @@ final class LookupFlagsTest {
 
     @Test
     void showsThemUnmasked() {
-        List<String> flags =
-                List.of(CACHE, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, IDLE_STREAMS, AgentArguments.NO_BOOTSTRAP);
+        List<String> flags = List.of(
+                CACHE, MAX_AGE, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, IDLE_STREAMS, AgentArguments.NO_BOOTSTRAP);
 
         assertEquals(flags, SecretMasker.words(flags));
     }
