@@ -74,6 +74,11 @@ final class MessagePack {
         return copyHead(in, new Buffer()).isText() ? Optional.of(in.readUtf8()) : Optional.empty();
     }
 
+    /// Packs up to 31 ASCII characters as fixstr.
+    static ByteString shortText(String text) {
+        return new Buffer().writeByte(0xa0 + text.length()).writeUtf8(text).readByteString();
+    }
+
     /// Packs a number as uint 64.
     static ByteString number(long value) {
         return new Buffer().writeByte(0xcf).writeLong(value).readByteString();

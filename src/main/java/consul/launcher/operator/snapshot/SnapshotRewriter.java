@@ -23,7 +23,7 @@ import okio.Sink;
 import okio.Source;
 import org.jspecify.annotations.Nullable;
 
-/// Copies one verified snapshot in one pass, with another raft index and through the [SessionFilter].
+/// Copies one verified snapshot in one pass, through the [SessionFilter], with another raft index and [RootsIndex].
 ///
 /// The copy is gzip without compression, which would take longer than the restore. The state's tar header needs its
 /// size, which is known only at the end. So that header is a gzip member of its own, and is overwritten then.
@@ -75,6 +75,7 @@ final class SnapshotRewriter {
         HashingSink hashed = HashingSink.sha256(counter);
         BufferedSink filtered = Okio.buffer(hashed);
         SessionFilter.Ended ended = new SessionFilter(Okio.buffer(content), filtered, index).copy();
+        RootsIndex.append(filtered, index);
         filtered.emit();
         return new State(counter.bytes, hashed.hash(), ended);
     }

@@ -38,6 +38,10 @@ final class PreparedSnapshotTest {
     private static final SnapshotName NAME = name(NOW.minusSeconds(600), 1352);
     private static final long INDEX = 3_000_000_000_000L;
 
+    /// An entry of the kind `Index`, up to its number: `{"Key": "connect-ca-roots", "Value": …}`.
+    private static final ByteString ROOTS_INDEX =
+            ByteString.decodeHex("1082a34b6579b0636f6e6e6563742d63612d726f6f7473a556616c7565cf");
+
     private static final List<Integer> OTHER_KINDS = List.of(0, 5, 16, 17, 42, 64, 0x80 + 40);
 
     @TempDir
@@ -50,7 +54,7 @@ final class PreparedSnapshotTest {
     }
 
     @Test
-    void changesNothingButSessionsAndWhatTheyHold() throws IOException {
+    void changesNothingButSessionsWhatTheyHoldAndTheIndexOfTheRoots() throws IOException {
         for (int seed = 0; seed < 300; seed++) {
             RandomState state = new RandomState(new Random(seed));
             Path stored = store(state.before.readByteArray());
@@ -59,7 +63,8 @@ final class PreparedSnapshotTest {
             PreparedSnapshot prepared = prepare(stored);
 
             Map<String, ByteString> files = unpack(prepared.file());
-            ByteString expected = state.after.readByteString();
+            ByteString expected =
+                    state.after.write(ROOTS_INDEX).writeLong(INDEX).readByteString();
             String meta =
                     "{\"Version\":1,\"ID\":\"2-1352-1592\",\"Index\":%d,\"Term\":2,\"Peers\":\"kQ==\",\"Size\":%d}\n"
                             .formatted(INDEX, expected.size());
