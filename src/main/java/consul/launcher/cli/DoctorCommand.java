@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.Discovery;
 import consul.launcher.cli.doctor.AgentExam;
 import consul.launcher.cli.doctor.DataExam;
 import consul.launcher.cli.doctor.DoctorReport;
@@ -71,7 +72,7 @@ final class DoctorCommand {
         ec2.run();
         ec2.observe(role).ifPresent(protections::add);
         if (planned instanceof LaunchPlan plan && plan.discovery().searchesByTag()) {
-            checkConsulSearch(settings, identity);
+            checkConsulSearch(settings, identity, plan.discovery());
         }
         if (role == AgentRole.SERVER) {
             LifecycleHookExam.of(settings, identity, ec2.client()).ifPresent(exam -> protections.add(exam.observe()));
@@ -121,9 +122,9 @@ final class DoctorCommand {
         }
     }
 
-    private void checkConsulSearch(Settings settings, Identity identity) {
+    private void checkConsulSearch(Settings settings, Identity identity, Discovery discovery) {
         Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner())
-                .obstacle()
+                .obstacle(discovery)
                 .map(CloudAutoJoin.Obstacle::text);
         if (obstacle.isPresent()) {
             report.warning("join", obstacle.get() + ", so the agent depends on the launcher's own search");

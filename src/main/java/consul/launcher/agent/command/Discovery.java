@@ -19,6 +19,7 @@ import java.util.TreeMap;
 /// @param names the host names and addresses that Consul is told to join
 /// @param searchesEc2 whether the user's `-retry-join` asks EC2, for whatever tag
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
+/// @param searchesWan whether Consul asks EC2 for the servers of other datacenters
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
 public record Discovery(
@@ -26,11 +27,12 @@ public record Discovery(
         List<String> names,
         boolean searchesEc2,
         boolean searchesByTag,
+        boolean searchesWan,
         boolean hasOwnPace,
         boolean guardsApi) {
 
     /// For a command that joins no cluster.
-    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false);
+    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false, false);
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
@@ -71,7 +73,11 @@ public record Discovery(
                 .map(Setting::value)
                 .filter(Discovery::isName)
                 .toList();
-        return new Discovery(implied, names, !searches.isEmpty(), searchesByTag, hasOwnPace, guardsApi);
+        // Only the list's last entry is known. If that is an address, the WAN join doesn't depend on a search.
+        boolean searchesWan = explicit.value(ConsulOption.RETRY_JOIN_WAN)
+                .filter(entry -> agent.mayBeServer() && JoinString.parse(entry).searchesEc2())
+                .isPresent();
+        return new Discovery(implied, names, !searches.isEmpty(), searchesByTag, searchesWan, hasOwnPace, guardsApi);
     }
 
     /// Whether the entry is a host name or an address. Consul resolves cloud auto-join strings and templates only in

@@ -20,11 +20,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
 /// instead.
@@ -32,14 +34,22 @@ import java.util.function.Predicate;
 /// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
 /// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set.
 ///
-/// @param reachable whether a connection to an endpoint can be opened
-public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner, Predicate<URI> reachable) {
+/// @param probe tries to open a connection to an endpoint
+public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner, Function<URI, Reach> probe) {
 
-    private static final int CONNECT_MILLIS = 2000;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final int HTTPS_PORT = 443;
 
     public CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner) {
-        this(settings, identity, runner, CloudAutoJoin::connects);
+        this(settings, identity, runner, CloudAutoJoin::connect);
+    }
+
+    /// The result of a probe.
+    public enum Reach {
+        CONNECTED,
+        /// DNS has said at once that it has no address, so Consul's search doesn't wait either.
+        UNKNOWN_HOST,
+        UNREACHABLE
     }
 
     /// Why Consul's search fails or may fail.
@@ -61,15 +71,21 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         if (!discovery.searchesByTag() || joinsByApi) {
             return PassedServers.NONE;
         }
-        Optional<Obstacle> obstacle = obstacle();
-        if (obstacle.isEmpty()) {
-            return PassedServers.NONE;
-        }
-        List<String> addresses = search(discovery, warnings, log);
+        Optional<Obstacle> obstacle = obstacle(discovery);
+        return obstacle.isEmpty() ? PassedServers.NONE : search(obstacle, discovery, warnings, log);
+    }
+
+    /// Searches even if nothing seems to be in the way of Consul's search.
+    public PassedServers search(Discovery discovery, Consumer<String> warnings, Log log) {
+        return search(obstacle(discovery), discovery, warnings, log);
+    }
+
+    private PassedServers search(Optional<Obstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
+        List<String> addresses = findAddresses(discovery, warnings, log);
         return new PassedServers(new Sourced<>(addresses, Origin.metadata("EC2 API, by the servers' tag")), obstacle);
     }
 
-    private List<String> search(Discovery discovery, Consumer<String> warnings, Log log) {
+    private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
         if (!settings.problems(Part.EC2_API).isEmpty()) {
             return List.of();
         }
@@ -87,7 +103,7 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
     }
 
     /// Empty if nothing is in the way of Consul's search.
-    public Optional<Obstacle> obstacle() {
+    public Optional<Obstacle> obstacle(Discovery discovery) {
         if (!asksDualStack()) {
             return Optional.empty();
         }
@@ -105,13 +121,19 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         if (settings.ec2Api().proxies().of(endpoint).isPresent()) {
             return Optional.of(new Obstacle(searches + ", which the proxy may not allow"));
         }
-        if (reachable.test(endpoint)) {
+        Reach reach = probe.apply(endpoint);
+        if (reach == Reach.CONNECTED) {
             return Optional.empty();
+        }
+        String text = searches + ", which can't be reached";
+        // The variable ends all of Consul's searches until its next start, also those for other datacenters.
+        if (reach == Reach.UNKNOWN_HOST || discovery.searchesWan()) {
+            return Optional.of(new Obstacle(text));
         }
         // EC2's usual endpoint, since script checks and watch handlers inherit the variable.
         Map<String, String> environment = Map.of(
                 Variables.AWS_ENDPOINT_URL_EC2.name(), ipv4Endpoint(region.get().value()));
-        return Optional.of(new Obstacle(searches + ", which can't be reached", environment));
+        return Optional.of(new Obstacle(text, environment));
     }
 
     private static String ipv4Endpoint(String region) {
@@ -129,12 +151,16 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         return version.isPresent() && !version.get().isBefore(1, 22);
     }
 
-    private static boolean connects(URI endpoint) {
+    private static Reach connect(URI endpoint) {
+        long start = System.nanoTime();
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.getHost(), HTTPS_PORT), CONNECT_MILLIS);
-            return true;
+            socket.connect(new InetSocketAddress(endpoint.getHost(), HTTPS_PORT), (int) PROBE_TIMEOUT.toMillis());
+            return Reach.CONNECTED;
+        } catch (UnknownHostException e) {
+            boolean isDnsSilent = System.nanoTime() - start > PROBE_TIMEOUT.toNanos();
+            return isDnsSilent ? Reach.UNREACHABLE : Reach.UNKNOWN_HOST;
         } catch (IOException e) {
-            return false;
+            return Reach.UNREACHABLE;
         }
     }
 }
