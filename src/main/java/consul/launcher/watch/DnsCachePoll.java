@@ -2,13 +2,12 @@ package consul.launcher.watch;
 
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.protocol.ConsulControl;
-import java.io.IOException;
+import consul.launcher.watch.dispatch.ConsulPause;
 import java.util.Collections;
 import java.util.List;
 
 /// Restarts a client that caches DNS answers without streaming, if all servers were replaced during an outage.
-/// Streaming is Consul's default since 1.10, and follows a new cluster by itself.
+/// Streaming is Consul's default since 1.10, and follows a new cluster by itself. [DnsStreamPoll] watches that.
 ///
 /// The cache's blocking queries don't, and only a restart empties the cache. They wait for a raft index of the lost
 /// cluster. And a name is never refreshed again after the answer `ACL not found`, which the new cluster gives until the
@@ -19,7 +18,7 @@ final class DnsCachePoll {
     private static final int POLLS_PER_CHECK = 12;
 
     private final ConsulClient agent;
-    private final ConsulControl consul;
+    private final ConsulPause consul;
     private final Log log;
 
     /// The servers' raft addresses at the last check.
@@ -28,7 +27,7 @@ final class DnsCachePoll {
     private int pollsSinceCheck;
     private boolean wasUnready;
 
-    DnsCachePoll(ConsulClient agent, ConsulControl consul, Log log) {
+    DnsCachePoll(ConsulClient agent, ConsulPause consul, Log log) {
         this.agent = agent;
         this.consul = consul;
         this.log = log;
@@ -62,11 +61,6 @@ final class DnsCachePoll {
 
     private void restart() {
         log.warn("all servers were replaced during the outage: restarting Consul, so that its DNS cache follows them");
-        try {
-            consul.stop();
-            consul.startAsBefore();
-        } catch (IOException e) {
-            log.warn("can't restart Consul: " + e.getMessage());
-        }
+        consul.restartClient();
     }
 }

@@ -91,12 +91,8 @@ final class HealthLoop {
     /// minutes to replace the task.
     private void restartClient(Instant now) {
         log.warn("the agent doesn't answer any more: killing Consul, and starting it again");
-        try {
-            agent.pause().stop();
-            agent.pause().startAsBefore();
+        if (agent.pause().restartClient()) {
             health = health.after(AgentCondition.CLIENT_CLOSED, now);
-        } catch (IOException e) {
-            failures.warn("can't restart Consul: " + e.getMessage());
         }
     }
 

@@ -1,7 +1,9 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.Agents;
+import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLiveness;
+import consul.launcher.agent.api.CachedLookup;
 import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.command.AgentRole;
@@ -43,6 +45,7 @@ final class PollLoop {
     private final WatchedAgent agent;
     private final Runnable whenInstanceEnds;
     private final LeaveProcedure leave;
+    private final BooleanSupplier isEnding;
     private final LastSnapshot lastSnapshot;
     private final Log failures;
 
@@ -55,6 +58,7 @@ final class PollLoop {
     private final SnapshotServicePoll snapshotService;
     private final TokenPoll tokens;
     private final DnsCachePoll dnsCache;
+    private final DnsStreamPoll dnsStreams;
     private final AgentStateTracker tracker;
     private final DeferredBootstrap bootstrap;
 
@@ -74,6 +78,7 @@ final class PollLoop {
         this.agent = agent;
         this.whenInstanceEnds = whenInstanceEnds;
         this.leave = leave;
+        this.isEnding = isEnding;
         this.lastSnapshot = lastSnapshot;
         this.failures = log.withoutRepetitions();
         this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, log);
@@ -84,6 +89,12 @@ final class PollLoop {
         this.access = new AgentAccessPoll(agent.features(), client, agent.observations(), log);
         this.tokens = new TokenPoll(client, agent.observations(), log);
         this.dnsCache = new DnsCachePoll(client, agent.pause(), log);
+        this.dnsStreams = new DnsStreamPoll(
+                agent.clientSetup().dnsCache(),
+                name -> CachedLookup.of(client, name),
+                agent.pause(),
+                agent.clock(),
+                log);
         this.snapshotService = new SnapshotServicePoll(client);
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
@@ -175,9 +186,16 @@ final class PollLoop {
         AgentObservation seen = readiness.isReady() ? leaderPoll.observeReadyAgent() : leaderPoll.observeUnreadyAgent();
         track(seen);
         readiness.poll(seen, tracker.raftLogFault());
-        if (agent.profile().role() == AgentRole.CLIENT) {
-            dnsCache.poll(readiness.isReady());
+        if (agent.profile().role() == AgentRole.CLIENT && !isEnding.getAsBoolean()) {
+            pollClient(seen);
         }
+    }
+
+    /// Each of these steps may restart Consul.
+    private void pollClient(AgentObservation seen) {
+        agent.clientSetup().start().poll(/* isApiClosed= */ seen.leader() instanceof ApiAnswer.Unreachable);
+        dnsCache.poll(readiness.isReady());
+        dnsStreams.poll(readiness.isReady());
     }
 
     private void track(AgentObservation seen) {

@@ -40,6 +40,7 @@ public record WatchedAgent(
         boolean defersBootstrap,
         boolean awaitsRestore,
         Supplier<ServerSearch> serverSearch,
+        ClientSetup clientSetup,
         ConsulPause pause,
         Operators operators,
         InstantSource clock) {}

@@ -2,7 +2,7 @@ package consul.launcher.cluster;
 
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.Command;
-import java.io.IOException;
+import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,12 +17,20 @@ record Ec2Names(Path directory) {
     private static final String DUAL_STACK = "ec2.eu-central-1.api.aws";
 
     /// Writes the files, and returns the command by which the names are resolved.
-    String create(String dualStackAddress) throws IOException {
-        Path hosts = directory.resolve("hosts");
-        Files.writeString(hosts, "127.0.0.1 localhost " + EC2 + "\n" + dualStackAddress + " " + DUAL_STACK + "\n");
+    String create(String dualStackAddress) {
+        Path hosts = resolveDualStackTo(dualStackAddress);
         keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=ec2", "-ext", "san=dns:" + EC2 + ",dns:" + DUAL_STACK);
         keytool("-exportcert", "-rfc", "-file", certificate());
         return "mount --bind " + hosts + " /etc/hosts";
+    }
+
+    /// Writes the hosts file, and returns it.
+    ///
+    /// @param address an empty string leaves the name unknown
+    Path resolveDualStackTo(String address) {
+        String entry = address.isEmpty() ? "" : address + " " + DUAL_STACK + "\n";
+        return Unchecked.io(
+                () -> Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost " + EC2 + "\n" + entry));
     }
 
     Options mock() {

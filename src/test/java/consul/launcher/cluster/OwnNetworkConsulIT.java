@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +47,7 @@ final class OwnNetworkConsulIT {
 
     /// Consul's own discovery, as the launcher sets it up, against the EC2 API's real name.
     @Test
-    void findsTheServersByTheirTag() throws IOException {
+    void findsTheServersByTheirTag() {
         List<String> lines = inOwnNetwork(new Ec2Names(directory).create("127.0.0.1"), "tag");
 
         assertEquals(
@@ -71,19 +72,31 @@ final class OwnNetworkConsulIT {
         assertFalse(log.lines().anyMatch(line -> line.contains("discover-aws") && line.contains("timeout")), log);
     }
 
+    @Test
+    @Tag("slow")
+    void aClientFindsTheReplacementOfItsServerThoughDnsFailedAtItsStart() {
+        List<String> lines = inOwnNetwork(new Ec2Names(directory).create(""), "replaced");
+
+        assertEquals(
+                List.of(
+                        "i-0cc00000000000012 127.0.0.12:8301 alive server",
+                        "i-0cc00000000000014 127.0.0.14:8301 alive client"),
+                lines.subList(0, lines.size() - 1));
+    }
+
     private List<String> inOwnNetwork(String network, String cluster) {
         return OwnNetwork.run(network, OwnNetworkConsulIT.class, cluster, directory);
     }
 
     /// Forms a cluster, and prints its members and how often the EC2 API was asked.
     ///
-    /// @param args `interfaces`, `tag` or `standby`, and a directory
+    /// @param args `interfaces`, `tag`, `standby` or `replaced`, and a directory
     public static void main(String[] args) {
         Path directory = Path.of(args[1]);
         try (LocalCluster cluster = start(args[0], directory)) {
             cluster.awaitFormed();
-            cluster.agents()
-                    .getFirst()
+            cluster.running()
+                    .getLast()
                     .members()
                     .forEach(it ->
                             System.out.println(String.join(" ", it.node(), it.address(), it.status(), it.type())));
@@ -95,6 +108,7 @@ final class OwnNetworkConsulIT {
         return switch (cluster) {
             case "tag" -> joinedByTag(directory);
             case "standby" -> takenOverByAStandby(directory);
+            case "replaced" -> replacedAfterTheClientsSearch(directory);
             default -> boundToInterfaces(directory);
         };
     }
@@ -136,9 +150,7 @@ final class OwnNetworkConsulIT {
     private static LocalCluster takenOverByAStandby(Path directory) {
         LocalCluster cluster =
                 LocalCluster.ofBuiltLauncher(directory, List.of("127.0.0.11"), new Ec2Names(directory).mock());
-        Map<String, String> variables = new TreeMap<>(byTag(directory));
-        variables.putAll(ClusterSecrets.certificates(cluster));
-        variables.put("AWS_CA_BUNDLE", new Ec2Names(directory).certificate());
+        Map<String, String> variables = byTagWithTls(cluster, directory);
         variables.put("CONSUL_LEAVE", "never");
         cluster.start(LocalAgent.Spec.server("i-0cc00000000000011", "127.0.0.11"), variables);
         cluster.awaitFormed();
@@ -149,6 +161,30 @@ final class OwnNetworkConsulIT {
         cluster.start(CLIENT, variables).awaitLog("the servers for a takeover are");
         client.stop();
         return cluster;
+    }
+
+    private static LocalCluster replacedAfterTheClientsSearch(Path directory) {
+        var names = new Ec2Names(directory);
+        LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of("127.0.0.11"), names.mock());
+        Map<String, String> ofServer = byTagWithTls(cluster, directory);
+        ofServer.put("CONSUL_QUORUM_RECOVERY", "off");
+        Map<String, String> ofClient = new TreeMap<>(ofServer);
+        ofClient.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
+        cluster.launchInstance(LocalAgent.Spec.server("i-0cc00000000000011", "127.0.0.11"));
+        cluster.ec2().command("launch", "id=" + CLIENT.id() + ",address=" + CLIENT.address());
+        cluster.start(CLIENT, ofClient).awaitLog("starting consul agent");
+
+        names.resolveDualStackTo("127.0.0.1");
+        cluster.ec2().command("terminate", "id=i-0cc00000000000011");
+        cluster.start(LocalAgent.Spec.server("i-0cc00000000000012", "127.0.0.12"), ofServer);
+        return cluster;
+    }
+
+    private static Map<String, String> byTagWithTls(LocalCluster cluster, Path directory) {
+        Map<String, String> variables = new TreeMap<>(byTag(directory));
+        variables.putAll(ClusterSecrets.certificates(cluster));
+        variables.put("AWS_CA_BUNDLE", new Ec2Names(directory).certificate());
+        return variables;
     }
 
     private static Map<String, String> byTag(Path directory) {

@@ -2,6 +2,7 @@ package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -74,6 +75,55 @@ final class RestartConsulIT extends WithSnapshots {
                 () -> Eventually.until(
                         first::logTail,
                         () -> first.as("").get("/v1/acl/token/self").orElse("").contains(rotated)));
+    }
+
+    @Test
+    void aClientThatStartsWhileEc2ThrottlesFindsTheServerAfterwards() throws IOException {
+        prepareWithTls("127.0.214.");
+        LocalAgent server = startServer(1);
+        LocalCluster.until(server::logTail, server::isReady);
+        cluster.ec2().command("fault", "api=ec2,code=RequestLimitExceeded,times=-1");
+        LocalAgent client = startClient(3);
+        client.awaitLog("can't find the servers by their tag");
+
+        cluster.ec2().command("clear", "");
+
+        LocalCluster.until(client::logTail, client::isReady);
+    }
+
+    @Test
+    void aClientThatStartsWhileNoServersInstanceRunsFindsTheFirstOne() throws IOException {
+        prepareWithTls("127.0.215.");
+        LocalAgent client = startClient(3);
+        client.awaitLog("no running instance carries");
+
+        startServer(1);
+
+        LocalCluster.until(client::logTail, client::isReady);
+    }
+
+    /// The warning comes a minute after the start, and so after the time for the first search.
+    @Test
+    void aClientWithItsCertificateIsLeftAloneIfTheLauncherMissesItsApi() throws IOException {
+        prepareWithTls("127.0.216.");
+        LocalAgent server = startServer(1);
+        LocalCluster.until(server::logTail, server::isReady);
+        variables.put("CONSUL_HTTP_ADDR", "127.0.216.3:1");
+        variables.put("CONSUL_RETRY_JOIN", server.spec().address());
+        LocalAgent client = startClient(3);
+
+        client.awaitLog("the agent's API can't be reached");
+
+        assertTrue(client.answers(), client::log);
+        assertFalse(client.log().contains("restarting Consul"), client::log);
+    }
+
+    /// Before Consul 1.22 the launcher sees no obstacle to Consul's search, which fails at the tests' proxy.
+    private void prepareWithTls(String prefix) throws IOException {
+        prepare(prefix, "");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
+        variables.putAll(ClusterSecrets.certificates(cluster));
     }
 
     private void prepareWithTag(String prefix) throws IOException {

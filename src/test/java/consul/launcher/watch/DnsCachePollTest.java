@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.LauncherFiles;
-import consul.launcher.host.process.AgentControl;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.watch.dispatch.ConsulPause;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -26,28 +24,12 @@ final class DnsCachePollTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
 
-    private final List<String> actions = new ArrayList<>();
+    private final RecordedControl control = new RecordedControl();
 
     private DnsCachePoll poll;
 
     @BeforeEach
     void beReadyWithThreeServers(@TempDir Path directory) {
-        AgentControl control = new AgentControl() {
-            @Override
-            public void pause() {
-                actions.add("stop");
-            }
-
-            @Override
-            public void resume() {
-                actions.add("start");
-            }
-
-            @Override
-            public void resumeWithout(String word) {
-                throw new AssertionError("a client bootstraps nothing");
-            }
-        };
         RecordedLog log = new RecordedLog();
         poll = new DnsCachePoll(
                 agent.open(),
@@ -64,7 +46,7 @@ final class DnsCachePollTest {
         poll.poll(false);
         pollWithServers(4, 5, 6);
 
-        assertEquals(List.of("stop", "start"), actions);
+        assertEquals(List.of("stop", "start"), control.actions);
     }
 
     @Test
@@ -72,7 +54,7 @@ final class DnsCachePollTest {
         poll.poll(false);
         pollWithServers(3, 4, 5);
 
-        assertEquals(List.of(), actions);
+        assertEquals(List.of(), control.actions);
     }
 
     @Test
@@ -83,7 +65,7 @@ final class DnsCachePollTest {
         poll.poll(false);
         pollWithServers(4, 5, 6);
 
-        assertEquals(List.of(), actions);
+        assertEquals(List.of(), control.actions);
     }
 
     @ParameterizedTest
@@ -93,7 +75,7 @@ final class DnsCachePollTest {
         poll.poll(false);
         pollWithServers(4, 5, 6);
 
-        assertEquals(List.of(), actions);
+        assertEquals(List.of(), control.actions);
     }
 
     private void setAgent(boolean cache, boolean streaming) {

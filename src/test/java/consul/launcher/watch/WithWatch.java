@@ -161,6 +161,7 @@ abstract class WithWatch {
                 /* defersBootstrap= */ false,
                 awaitsRestore,
                 () -> new ServerSearch(List.of(), List.of()),
+                ClientSetup.NONE,
                 new ConsulPause(control, files, () -> now, log.log()),
                 operators,
                 () -> now);

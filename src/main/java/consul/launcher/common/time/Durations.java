@@ -61,4 +61,11 @@ public final class Durations {
             default -> 0;
         };
     }
+
+    /// A time between half of the pause and all of it.
+    ///
+    /// @param chance a random number from 0 to 1
+    public static Duration withJitter(Duration pause, double chance) {
+        return Duration.ofMillis((long) (pause.toMillis() * (0.5 + chance / 2)));
+    }
 }

@@ -47,7 +47,7 @@ public final class FirstJoinTask implements Task {
             lastFound = joiner.observer().findTaggedInstances();
             Duration pause = Durations.backoff(FIRST_SEARCH_PAUSE, LONGEST_SEARCH_PAUSE, searches);
             searches++;
-            nextSearch = now.plus(RejoinTask.withJitter(pause, chance.getAsDouble()));
+            nextSearch = now.plus(Durations.withJitter(pause, chance.getAsDouble()));
         }
         return lastFound;
     }

@@ -29,11 +29,6 @@ public record RejoinTask(ServerJoiner joiner, DoubleSupplier chance) implements 
     static Next nextRound(Step step, DoubleSupplier chance) {
         Duration pause =
                 Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, step.call().earlierCalls());
-        return new Next.After(withJitter(pause, chance.getAsDouble()));
-    }
-
-    /// A time between half of the pause and all of it.
-    static Duration withJitter(Duration pause, double chance) {
-        return Duration.ofMillis((long) (pause.toMillis() * (0.5 + chance / 2)));
+        return new Next.After(Durations.withJitter(pause, chance.getAsDouble()));
     }
 }

@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
@@ -27,6 +28,8 @@ import consul.launcher.start.context.AwsSigns;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.AgentWatch;
+import consul.launcher.watch.ClientSetup;
+import consul.launcher.watch.DnsCache;
 import consul.launcher.watch.HealthFile;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.WatchedAgent;
@@ -55,14 +58,16 @@ final class AgentWatchFactory {
     private static final Duration API_TIMEOUT = Duration.ofSeconds(3);
 
     private final LaunchPlan plan;
+    private final JoinRenewal joins;
     private final AgentRole role;
     private final Path data;
     private final LauncherContext context;
     private final Settings settings;
     private final Log log;
 
-    AgentWatchFactory(LaunchPlan plan, LauncherContext context) {
+    AgentWatchFactory(LaunchPlan plan, JoinRenewal joins, LauncherContext context) {
         this.plan = plan;
+        this.joins = joins;
         this.role = plan.role().orElseThrow();
         this.context = context;
         this.settings = context.settings().with(plan.discovery().implied());
@@ -86,12 +91,13 @@ final class AgentWatchFactory {
         ConsulPause pause = new ConsulPause(control, files, clock, log);
         ApiLocation location = ApiLocator.location(settings.consulApi(), List.of(plan.agentArguments()));
         ConsulClient client = client(location);
+        ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         return new WatchedAgent(
                 AgentProfile.of(
                         role, settings, plan.discovery(), identity.instanceId().orElse("")),
-                LeaveSignals.of(ExplicitSettings.of(plan.agentArguments()), role == AgentRole.SERVER),
+                LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 ApiFeature.of(role, settings),
                 observations,
                 client,
@@ -102,9 +108,27 @@ final class AgentWatchFactory {
                 plan.defersBootstrap(),
                 role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
                 () -> ServerSearch.run(operatorCommand(location, identity, clock), log),
+                role == AgentRole.CLIENT
+                        ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, pause, clock))
+                        : ClientSetup.NONE,
                 pause,
                 new Dispatcher(operatorCommand(location, identity, clock), pause, observations, clock, log),
                 clock);
+    }
+
+    private DnsCache dnsCache(ExplicitSettings explicit) {
+        if (plan.derives(AgentArguments.DNS_CACHE)) {
+            return DnsCache.BY_LAUNCHER;
+        }
+        return explicit.isOn("dns_config.use_cache") ? DnsCache.BY_USER : DnsCache.OFF;
+    }
+
+    private ClientSetup.StartPoll certificateWait(ExplicitSettings explicit, ConsulPause pause, SteadyClock clock) {
+        if (!plan.discovery().searchesByTag() || !explicit.isOn("auto_encrypt.tls")) {
+            return ClientSetup.NONE.start();
+        }
+        var client = new StartingClient(context.proc(), data, explicit.gossipPort(), joins, pause);
+        return new CertificateWait(client, clock, Math::random, log);
     }
 
     /// Empty for an agent that is neither server nor client.

@@ -17,12 +17,18 @@ final class ConsulProcess implements SupervisedCommand {
 
     private final LaunchPlan plan;
     private final LauncherContext context;
+    private final JoinRenewal joins;
     private volatile ExecCommand command;
 
     ConsulProcess(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
+        this.joins = new JoinRenewal(plan, context);
         this.context = context;
         this.command = plan.execution();
+    }
+
+    JoinRenewal joins() {
+        return joins;
     }
 
     @Override
@@ -42,7 +48,7 @@ final class ConsulProcess implements SupervisedCommand {
     @Override
     public void beforeRestart() {
         renewSecrets();
-        command = new JoinRenewal(plan, context).command().orElse(command);
+        command = joins.command().orElse(command);
     }
 
     /// A reload and a restart come from different threads.

@@ -6,6 +6,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.agent.data.StoredNode;
+import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.host.process.ExecCommand;
@@ -21,30 +22,71 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Replaces the [PassedServers] of the first start by current ones, for a restart of Consul.
-record JoinRenewal(LaunchPlan plan, LauncherContext context) {
+final class JoinRenewal {
 
     /// One member that answers is enough.
     private static final int MAX_MEMBERS = 16;
 
-    /// Empty if no better addresses are known than those of the last start.
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private final Log changes;
+
+    private volatile Optional<PassedServers> passed;
+    private volatile Optional<PassedServers> next = Optional.empty();
+
+    JoinRenewal(LaunchPlan plan, LauncherContext context) {
+        this.plan = plan;
+        this.context = context;
+        this.changes = context.log().withoutRepetitions();
+        this.passed = plan.servers();
+    }
+
+    /// What the running Consul was started with.
+    PassedServers passed() {
+        return passed.orElse(PassedServers.NONE);
+    }
+
+    /// Searches by tag, even if Consul's own search seems to work. The order is random, since Consul waits 10 s for
+    /// each address that doesn't answer.
+    PassedServers search() {
+        PassedServers found = cloudAutoJoin().search(plan.discovery(), changes::warn, context.log());
+        List<String> addresses = new ArrayList<>(found.addresses().value());
+        Collections.shuffle(addresses);
+        return found.withAddresses(addresses, found.addresses().origin());
+    }
+
+    /// Saves the next restart its own search.
+    void passAtNextStart(PassedServers servers) {
+        next = Optional.of(servers);
+    }
+
+    /// The command for a restart. Empty if no better addresses are known than those of the last start.
     Optional<ExecCommand> command() {
         if (plan.servers().isEmpty()) {
             return Optional.empty();
         }
         PassedServers first = plan.servers().get();
-        PassedServers current = plan.role().equals(Optional.of(AgentRole.SERVER)) ? fromGossip(first) : fromEc2();
+        PassedServers current = next.orElseGet(() -> findCurrent(first));
+        next = Optional.empty();
         List<Flag> flags = flags(current);
         if (current.obstacle().isPresent() && flags.isEmpty()) {
             return Optional.empty();
         }
+        passed = Optional.of(current);
         LaunchPlanLog.writeFlags(flags, context.log());
         return Optional.of(replace(first, flags).with(current.environment()));
     }
 
-    private PassedServers fromEc2() {
+    private PassedServers findCurrent(PassedServers first) {
+        if (plan.role().equals(Optional.of(AgentRole.SERVER))) {
+            return fromGossip(first);
+        }
+        return cloudAutoJoin().serversToPass(plan.discovery(), context.log()::warn, context.log());
+    }
+
+    private CloudAutoJoin cloudAutoJoin() {
         Settings settings = context.settings().with(plan.discovery().implied());
-        return new CloudAutoJoin(settings, plan.identity(), context.runner())
-                .serversToPass(plan.discovery(), context.log()::warn, context.log());
+        return new CloudAutoJoin(settings, plan.identity(), context.runner());
     }
 
     /// A server can't wait for EC2: new servers may bootstrap a second cluster if it is away for a minute. It was a

@@ -51,7 +51,8 @@ public final class RunCommand {
             try (DataDirectory data = dataDirectory(plan)) {
                 if (trySetUp(plan, data)) {
                     new EmptyClusterGuard(plan, context).run();
-                    return superviseWithChecks(plan, watch(plan, data));
+                    var consul = new ConsulProcess(plan, context);
+                    return superviseWithChecks(plan, consul, watch(plan, consul, data));
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
                 waitUntilFree(data, () -> takeover.poll(plan));
@@ -97,8 +98,9 @@ public final class RunCommand {
                 return DATA_IN_USE;
             }
             new EmptyClusterGuard(plan, context).run();
-            watch(plan, data);
-            return superviseWithChecks(plan, NO_WATCH);
+            var consul = new ConsulProcess(plan, context);
+            watch(plan, consul, data);
+            return superviseWithChecks(plan, consul, NO_WATCH);
         }
     }
 
@@ -152,27 +154,27 @@ public final class RunCommand {
         new DataDirectoryWait(context.settings().container(), log).untilFree(data, meanwhile);
     }
 
-    private SupervisorListener watch(LaunchPlan plan, DataDirectory data) {
+    private SupervisorListener watch(LaunchPlan plan, ConsulProcess consul, DataDirectory data) {
         if (plan.role().isEmpty()) {
             return NO_WATCH;
         }
-        return new AgentWatchFactory(plan, context).create(data.readyFile(), data.healthFile());
+        return new AgentWatchFactory(plan, consul.joins(), context).create(data.readyFile(), data.healthFile());
     }
 
-    private int superviseWithChecks(LaunchPlan plan, SupervisorListener watch) {
+    private int superviseWithChecks(LaunchPlan plan, ConsulProcess consul, SupervisorListener watch) {
         var checks = new CheckHandover(plan, context);
         checks.begin(takeover.checkStatuses());
-        int exitCode = supervise(plan, watch);
+        int exitCode = supervise(plan, consul, watch);
         checks.finish();
         return exitCode;
     }
 
-    private int supervise(LaunchPlan plan, SupervisorListener watch) {
+    private int supervise(LaunchPlan plan, ConsulProcess consul, SupervisorListener watch) {
         var starter = new StarterVariables(environment);
         Session session = Session.available(environment);
         Duration stopTimeout = new FailSafe(context.settings()).killTimeout();
         var options = new Supervisor.Options(stopTimeout, session, starter.usr2IsQuit());
-        var supervisor = new Supervisor(new ConsulProcess(plan, context), options, watch, log);
+        var supervisor = new Supervisor(consul, options, watch, log);
         if (context.settings().container().isStandby() && plan.keepsData()) {
             new Standby(plan.dataDirectory(), log).handBackOnRequest(supervisor);
         }

@@ -6,13 +6,14 @@ import consul.launcher.common.variable.Sourced;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The addresses that Consul joins in addition to its own search by tag.
 ///
 /// @param obstacle why that search fails; empty if it works, or if the agent doesn't depend on it
 public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJoin.Obstacle> obstacle) {
 
-    static final PassedServers NONE =
+    public static final PassedServers NONE =
             new PassedServers(new Sourced<>(List.of(), Origin.byDefault("no search")), Optional.empty());
 
     public PassedServers withAddresses(List<String> others, Origin origin) {
@@ -22,6 +23,22 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
     /// Whether Consul depends on addresses, and there are none.
     public boolean areMissing() {
         return obstacle.isPresent() && addresses.value().isEmpty();
+    }
+
+    /// Whether Consul depends on these addresses.
+    public boolean areNeeded() {
+        return obstacle.isPresent() && !areMissing();
+    }
+
+    /// Keeps the earlier addresses if this search has found none.
+    public PassedServers orAddressesOf(PassedServers earlier) {
+        return addresses.value().isEmpty() ? new PassedServers(earlier.addresses(), obstacle) : this;
+    }
+
+    /// Whether Consul would get the same addresses, in any order, and the same variables.
+    public boolean isSameStartAs(PassedServers other) {
+        return Set.copyOf(addresses.value()).equals(Set.copyOf(other.addresses().value()))
+                && environment().equals(other.environment());
     }
 
     /// The variables for Consul. Without addresses its own search is left alone, since that is its only chance.

@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/// Stops and starts Consul for the operator. Consul is started with a recovery plan (a `peers.json`) only if the
-/// operator asks for exactly that. Before any other start, the plan's files are removed. Thread-safe.
+/// Stops and starts Consul, for the operator and for the polls. Consul is started with a recovery plan (a `peers.json`)
+/// only if the operator asks for exactly that. Before any other start, the plan's files are removed. Thread-safe.
 public final class ConsulPause implements ConsulControl {
 
     private enum Phase {
@@ -35,6 +35,9 @@ public final class ConsulPause implements ConsulControl {
     /// When Consul was started in order to bootstrap; empty if it runs with its usual command.
     private volatile Optional<Instant> bootstrapsSince = Optional.empty();
 
+    /// The argument that [#restartClientWithout] has left out of the running Consul's command; else an empty string.
+    private volatile String leftOut = "";
+
     public ConsulPause(AgentControl consul, LauncherFiles files, InstantSource clock, Log log) {
         this.consul = consul;
         this.files = files;
@@ -49,6 +52,7 @@ public final class ConsulPause implements ConsulControl {
         phase = Phase.STOPPED;
         plan = "";
         bootstrapsSince = Optional.empty();
+        leftOut = "";
     }
 
     @Override
@@ -81,6 +85,38 @@ public final class ConsulPause implements ConsulControl {
         bootstrapsSince = Optional.of(clock.instant());
         consul.resumeWithout(AgentArguments.NO_BOOTSTRAP);
         phase = Phase.RUNNING;
+    }
+
+    /// Kills a client's Consul and starts it again. Returns whether that has worked, and warns if not.
+    public synchronized boolean restartClient() {
+        try {
+            stop();
+            startAsBefore();
+            return true;
+        } catch (IOException e) {
+            warnOfFailedRestart(e);
+            return false;
+        }
+    }
+
+    /// As above, but leaves one argument out of the command, for this start only.
+    public synchronized void restartClientWithout(String word) {
+        try {
+            stop();
+            consul.resumeWithout(word);
+            leftOut = word;
+            phase = Phase.RUNNING;
+        } catch (IOException e) {
+            warnOfFailedRestart(e);
+        }
+    }
+
+    public boolean runsWithout(String word) {
+        return leftOut.equals(word);
+    }
+
+    private void warnOfFailedRestart(IOException e) {
+        log.warn("can't restart Consul: " + e.getMessage());
     }
 
     /// Restarts a Consul that has tried to bootstrap for too long. After the restart it can only join a cluster.

@@ -1,0 +1,97 @@
+package consul.launcher.start.launch;
+
+import consul.launcher.common.log.Log;
+import consul.launcher.common.time.Durations;
+import consul.launcher.start.plan.PassedServers;
+import consul.launcher.watch.ClientSetup;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+
+/// Finds the servers for a client that waits for its certificate (`auto_encrypt`).
+///
+/// Such a Consul has no API through which the operator could join it, and asks only the servers of its command line.
+/// So the launcher searches by tag again and again, and restarts Consul if that can help. The restart disturbs nobody,
+/// since the agent serves nothing yet.
+final class CertificateWait implements ClientSetup.StartPoll {
+
+    /// The pause between two searches lies between half of this time and all of it. Each is one request to EC2.
+    private static final Duration PAUSE = Duration.ofSeconds(50);
+
+    /// Consul doubles its own pause after each refusal, up to ten minutes, and a restart resets that. After this many
+    /// restarts with the same servers, the cause is unlikely to be an outage.
+    private static final int MAX_REPEATS = 15;
+
+    /// The Consul process that waits.
+    interface Client {
+        /// Whether it runs, and hasn't got its certificate.
+        boolean awaitsCertificate();
+
+        /// What it was started with.
+        PassedServers servers();
+
+        /// Tries Consul's endpoint of EC2 and searches by tag, both anew.
+        PassedServers search();
+
+        void restartWith(PassedServers servers);
+    }
+
+    private final Client client;
+    private final InstantSource clock;
+    private final DoubleSupplier chance;
+    private final Log log;
+
+    private Optional<Instant> nextSearch = Optional.empty();
+    private int repeats;
+
+    /// @param chance a random number from 0 to 1
+    CertificateWait(Client client, InstantSource clock, DoubleSupplier chance, Log log) {
+        this.client = client;
+        this.clock = clock;
+        this.chance = chance;
+        this.log = log.withoutRepetitions();
+    }
+
+    @Override
+    public void poll(boolean isApiClosed) {
+        if (!isApiClosed) {
+            nextSearch = Optional.empty();
+            repeats = 0;
+        } else if (nextSearch.isEmpty()) {
+            searchAfter(PAUSE.dividedBy(2));
+        } else if (!clock.instant().isBefore(nextSearch.get())) {
+            renewServers();
+            searchAfter(PAUSE);
+        }
+    }
+
+    private void searchAfter(Duration pause) {
+        nextSearch = Optional.of(clock.instant().plus(Durations.withJitter(pause, chance.getAsDouble())));
+    }
+
+    private void renewServers() {
+        if (!client.awaitsCertificate()) {
+            return;
+        }
+        PassedServers passed = client.servers();
+        PassedServers found = client.search().orAddressesOf(passed);
+        if (!found.isSameStartAs(passed)) {
+            repeats = 0;
+            restartWith(found);
+        } else if (found.areNeeded() && repeats < MAX_REPEATS) {
+            // Where Consul's own search works, each restart would cost several requests to EC2.
+            repeats++;
+            restartWith(found);
+        }
+    }
+
+    private void restartWith(PassedServers servers) {
+        // The certificate may have come during the search.
+        if (client.awaitsCertificate()) {
+            log.info("no server has signed this client's certificate yet: restarting Consul after a new search by tag");
+            client.restartWith(servers);
+        }
+    }
+}

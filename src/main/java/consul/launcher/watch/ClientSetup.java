@@ -1,0 +1,13 @@
+package consul.launcher.watch;
+
+/// What only the watch of a client needs.
+public record ClientSetup(DnsCache dnsCache, StartPoll start) {
+
+    /// For an agent that is no client.
+    public static final ClientSetup NONE = new ClientSetup(DnsCache.OFF, _ -> {});
+
+    /// A step of each poll, which helps a Consul that is stuck in its start.
+    public interface StartPoll {
+        void poll(boolean isApiClosed);
+    }
+}

@@ -1,0 +1,116 @@
+package consul.launcher.watch;
+
+import consul.launcher.agent.api.CachedLookup;
+import consul.launcher.agent.api.CachedLookup.Outcome;
+import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.common.log.Log;
+import consul.launcher.watch.dispatch.ConsulPause;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/// Restarts a client whose lookups through the DNS cache fail while its other lookups work. If that doesn't help, or
+/// can't help, Consul is restarted without the cache.
+final class DnsStreamPoll {
+
+    /// How long all names may fail. Gossip notices a dead server sooner, and the cache then uses another one.
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /// How long new names may fail while names in use keep their last answer. After an outage, gRPC waits up to two
+    /// minutes before it connects again, and each stream waits up to one minute more.
+    private static final Duration PATIENCE_WITH_NEW_NAMES = Duration.ofMinutes(4);
+
+    /// How long one name is asked for. Only a new name shows whether streams can still be opened, but each costs a
+    /// server one stream for 20 minutes.
+    private static final Duration NAME_LIFETIME = Duration.ofMinutes(5);
+
+    private static final String TOPIC = "DNS cache";
+
+    private final LongFunction<CachedLookup> lookUp;
+    private final ConsulPause consul;
+    private final InstantSource clock;
+    private final Log log;
+
+    private DnsCache cache;
+    /// The number of the name that is asked for.
+    private long name = 1;
+
+    private Instant nameExpires;
+    private Optional<Instant> failingSince = Optional.empty();
+    private boolean hasTriedRestart;
+
+    /// @param lookUp asks the agent for the name with this number
+    DnsStreamPoll(DnsCache cache, LongFunction<CachedLookup> lookUp, ConsulPause consul, InstantSource clock, Log log) {
+        this.cache = cache;
+        this.lookUp = lookUp;
+        this.consul = consul;
+        this.clock = clock;
+        this.log = log;
+        this.nameExpires = clock.instant().plus(NAME_LIFETIME);
+    }
+
+    /// @param isReady whether the client is ready. Otherwise the cache's last answers are worth keeping
+    void poll(boolean isReady) {
+        if (!isReady || cache == DnsCache.OFF || consul.runsWithout(AgentArguments.DNS_CACHE)) {
+            failingSince = Optional.empty();
+            return;
+        }
+        CachedLookup lookup = lookUp.apply(name);
+        switch (lookup.outcome()) {
+            case WORKS -> worked();
+            case FAILS -> failed(lookup.fault());
+            case NO_STREAM_SERVED -> giveUp(lookup.fault(), "remove that key from the servers' configuration");
+            // Without streams each name would stay in the cache for 72 hours, so don't ask again.
+            case NO_STREAM_USED -> cache = DnsCache.OFF;
+            case UNKNOWN -> failingSince = Optional.empty();
+        }
+    }
+
+    private void worked() {
+        failingSince = Optional.empty();
+        hasTriedRestart = false;
+        log.fixed(TOPIC, "lookups through the DNS cache work again");
+        if (!clock.instant().isBefore(nameExpires)) {
+            name++;
+            nameExpires = clock.instant().plus(NAME_LIFETIME);
+        }
+    }
+
+    private void failed(String fault) {
+        if (failingSince.isEmpty()) {
+            failingSince = Optional.of(clock.instant());
+        }
+        if (!isConfirmed(Duration.between(failingSince.get(), clock.instant()))) {
+            return;
+        }
+        if (hasTriedRestart) {
+            giveUp(fault + ", also after a restart", "see Consul's log for 'subscribe call failed'");
+            return;
+        }
+        hasTriedRestart = true;
+        failingSince = Optional.empty();
+        log.warnOnce(TOPIC, "restarted", fault + ": restarting Consul");
+        consul.restartClient();
+    }
+
+    /// The previous name stands for the names in use, since the cache has its answer already.
+    private boolean isConfirmed(Duration failing) {
+        if (failing.compareTo(PATIENCE) < 0) {
+            return false;
+        }
+        return failing.compareTo(PATIENCE_WITH_NEW_NAMES) >= 0
+                || lookUp.apply(name - 1).outcome() == Outcome.FAILS;
+    }
+
+    private void giveUp(String fault, String remedy) {
+        if (cache == DnsCache.BY_USER) {
+            log.warnOnce(TOPIC, remedy, fault + ": " + remedy + ", or turn dns_config.use_cache off");
+            return;
+        }
+        log.warn(fault + ": restarting Consul without the cache, so DNS needs a server for each lookup until this"
+                + " client's next start; " + remedy);
+        consul.restartClientWithout(AgentArguments.DNS_CACHE);
+    }
+}
