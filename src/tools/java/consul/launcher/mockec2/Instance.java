@@ -22,8 +22,10 @@ final class Instance {
     /// `both` versions of the metadata service, `v2`, `v1` or `off`.
     final String imds;
     final Map<String, String> tags;
-    final Instant launched = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    /// The first launch, at which the network interface was attached.
+    final Instant created;
 
+    private volatile Instant launched;
     private volatile State state = State.RUNNING;
     private volatile Instant terminated = Instant.MAX;
     private volatile String lifecycle = "InService";
@@ -36,6 +38,9 @@ final class Instance {
         zone = given.take("zone", "eu-central-1a");
         type = given.take("type", "t3.small");
         imds = given.take("imds", "both");
+        long ageSeconds = Long.parseLong(given.take("age", "0"));
+        created = Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(ageSeconds);
+        launched = created;
         tags = given.takeTags();
         given.expectNothingLeft();
     }
@@ -49,7 +54,15 @@ final class Instance {
         return Instant.now().isBefore(terminated) ? state : State.TERMINATED;
     }
 
+    /// The last launch. The start of a stopped instance counts as one.
+    Instant launched() {
+        return launched;
+    }
+
     void moveTo(State next) {
+        if (state() == State.STOPPED && next == State.RUNNING) {
+            launched = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        }
         terminated = Instant.MAX;
         state = next;
     }

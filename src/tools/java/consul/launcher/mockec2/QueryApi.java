@@ -89,11 +89,22 @@ final class QueryApi {
                         element("instanceId", instance.id),
                         element("name", instance.state().text()),
                         element("instanceType", instance.type),
-                        element("launchTime", instance.launched.toString()),
+                        element("launchTime", instance.launched().toString()),
                         element("availabilityZone", instance.zone),
-                        // A terminated instance has none any more.
-                        instance.state() == State.TERMINATED ? "" : element("privateIpAddress", instance.address),
+                        network(instance),
                         tags);
+    }
+
+    /// The address and the network interface. A terminated instance has neither.
+    private static String network(Instance instance) {
+        if (instance.state() == State.TERMINATED) {
+            return "";
+        }
+        return "%s<networkInterfaceSet><item><attachment>%s%s</attachment></item></networkInterfaceSet>"
+                .formatted(
+                        element("privateIpAddress", instance.address),
+                        element("deviceIndex", "0"),
+                        element("attachTime", instance.created.toString()));
     }
 
     private static String element(String name, String text) {

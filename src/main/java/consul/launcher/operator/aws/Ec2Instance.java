@@ -1,5 +1,6 @@
 package consul.launcher.operator.aws;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -9,9 +10,22 @@ import java.util.Optional;
 /// @param id `i-…`
 /// @param address the primary private IPv4 address, else the first IPv6 address; a terminated instance has none
 /// @param group the name of its autoscaling group
-public record Ec2Instance(String id, State state, Optional<String> address, Optional<String> group) {
+/// @param launches empty if EC2's answer has no valid `launchTime`
+public record Ec2Instance(
+        String id, State state, Optional<String> address, Optional<String> group, Optional<Launches> launches) {
 
-    /// An instance that is in no autoscaling group.
+    /// When an instance was launched, by EC2's clock. EC2 counts the start of a stopped instance as a launch.
+    ///
+    /// @param first when the instance was created
+    /// @param last when it was last started; about the same as `first` if it was never stopped
+    public record Launches(Instant first, Instant last) {}
+
+    /// An instance of unknown age.
+    public Ec2Instance(String id, State state, Optional<String> address, Optional<String> group) {
+        this(id, state, address, group, Optional.empty());
+    }
+
+    /// An instance of unknown age that is in no autoscaling group.
     public Ec2Instance(String id, State state, Optional<String> address) {
         this(id, state, address, Optional.empty());
     }

@@ -1,11 +1,16 @@
 package consul.launcher.operator.aws;
 
+import consul.launcher.operator.aws.Ec2Instance.Launches;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import javax.xml.stream.XMLStreamException;
 
 /// One page of DescribeInstances.
@@ -15,6 +20,7 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
     private static final String RESERVATIONS = RESPONSE + "/reservationSet";
     private static final String INSTANCE = RESERVATIONS + "/item/instancesSet/item";
     private static final String TAG = INSTANCE + "/tagSet/item";
+    private static final String ATTACH_TIME = INSTANCE + "/networkInterfaceSet/item/attachment/attachTime";
 
     /// Where an instance has addresses, the preferred one first.
     private static final List<String> ADDRESSES =
@@ -43,6 +49,9 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
         /// The first text at each path of the current instance.
         private final Map<String, String> texts = new HashMap<>();
 
+        /// When each network interface of the current instance was attached.
+        private final List<Instant> attachTimes = new ArrayList<>();
+
         private Optional<String> group = Optional.empty();
 
         @Override
@@ -51,6 +60,7 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
                 case RESERVATIONS -> hasReservations = true;
                 case RESPONSE + "/nextToken" -> nextToken += text;
                 case TAG -> endTag();
+                case ATTACH_TIME -> timeOf(text).ifPresent(attachTimes::add);
                 case INSTANCE -> endInstance();
                 default -> texts.putIfAbsent(path, text);
             }
@@ -70,9 +80,31 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
             if (id.isEmpty() || state.isEmpty()) {
                 throw new XMLStreamException("an instance has no id or no state");
             }
-            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), address(), group));
+            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), address(), group, launches()));
             texts.clear();
+            attachTimes.clear();
             group = Optional.empty();
+        }
+
+        private Optional<Launches> launches() {
+            Optional<Instant> launchTime = timeOf(take(INSTANCE + "/launchTime"));
+            return launchTime.map(last -> new Launches(firstLaunch(last), last));
+        }
+
+        /// The earliest time that EC2 shows of the instance. A start after a stop resets `launchTime`, but the primary
+        /// network interface stays attached from the first launch on.
+        /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html>
+        private Instant firstLaunch(Instant launchTime) {
+            return attachTimes.stream().reduce(launchTime, BinaryOperator.minBy(Comparator.naturalOrder()));
+        }
+
+        /// Empty if the text is no time. The answer is still used, since a proof of death needs no times.
+        private static Optional<Instant> timeOf(String text) {
+            try {
+                return Optional.of(Instant.parse(text));
+            } catch (DateTimeParseException e) {
+                return Optional.empty();
+            }
         }
 
         private Optional<String> address() {

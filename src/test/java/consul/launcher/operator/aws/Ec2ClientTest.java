@@ -134,6 +134,27 @@ final class Ec2ClientTest {
     }
 
     @Test
+    void tellsTheFirstLaunchOfAnInstanceFromItsStartAfterAStop() {
+        try (Ec2Mock mock = Ec2Mock.start(Options.loopback("id=i-0a,address=10.0.0.1,age=86400"))) {
+            Ec2Client client = ScriptedEc2.client(URI.create(mock.endpoint("127.0.0.1")), Map.of(), CREDENTIALS);
+            Ec2Instance.Launches before = launchesOf(client, "i-0a");
+
+            mock.command("stop", "id=i-0a");
+            mock.command("start", "id=i-0a");
+
+            Ec2Instance.Launches after = launchesOf(client, "i-0a");
+            assertEquals(before.first(), before.last());
+            assertEquals(before.first(), after.first());
+            assertEquals(1, Duration.between(after.first(), after.last()).toDays());
+        }
+    }
+
+    private static Ec2Instance.Launches launchesOf(Ec2Client client, String id) {
+        var found = assertInstanceOf(DescribeInstancesResult.Instances.class, client.byIds(List.of(id), LONG));
+        return found.all().getFirst().launches().orElseThrow();
+    }
+
+    @Test
     void readsFiveThousandInstancesInOneAnswerAndByTheirIds() {
         try (Ec2Mock mock = Ec2Mock.start(Options.loopback())) {
             List<String> all = new ArrayList<>();

@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.operator.aws.Ec2Instance.Launches;
 import consul.launcher.testkit.MockServers;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
@@ -18,6 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The timeout ends a test whose subject has lost its own limit.
 @Timeout(60)
 final class InstancesPageTest {
+
+    private static final String MAY = "2026-05-01T12:00:00.000Z";
+    private static final String JUNE = "2026-06-01T12:00:00.000Z";
+    private static final String JULY = "2026-07-01T12:00:00.000Z";
+    private static final String AUGUST = "2026-08-01T12:00:00.000Z";
 
     /// With what EC2 sends besides, where names repeat on other levels.
     private static final String WHOLE = """
@@ -109,6 +118,53 @@ final class InstancesPageTest {
                         .instances()
                         .getFirst()
                         .state());
+    }
+
+    /// An instance with one network interface for each of the `attachTimes`.
+    private static String launchedAt(String launchTime, String... attachTimes) {
+        String interfaces = Arrays.stream(attachTimes)
+                .map(time -> "<item><attachment><attachTime>" + time + "</attachTime></attachment></item>")
+                .collect(Collectors.joining());
+        return """
+                <item><instanceId>i-1</instanceId><instanceState><name>running</name></instanceState>
+                <launchTime>%s</launchTime><networkInterfaceSet>%s</networkInterfaceSet>
+                <blockDeviceMapping><item><ebs><attachTime>2020-01-01T00:00:00.000Z</attachTime></ebs></item>
+                </blockDeviceMapping></item>""".formatted(launchTime, interfaces);
+    }
+
+    private static List<Optional<Launches>> launchesOf(String... instances) throws XMLStreamException {
+        String xml = "<DescribeInstancesResponse><reservationSet><item><instancesSet>" + String.join("", instances)
+                + "</instancesSet></item></reservationSet></DescribeInstancesResponse>";
+        return page(xml).instances().stream().map(Ec2Instance::launches).toList();
+    }
+
+    private static Optional<Launches> launches(String first, String last) {
+        return Optional.of(new Launches(Instant.parse(first), Instant.parse(last)));
+    }
+
+    @Test
+    void takesTheFirstLaunchFromTheInterfaceThatWasAttachedFirst() throws XMLStreamException {
+        assertEquals(List.of(launches(MAY, JULY)), launchesOf(launchedAt(JULY, JUNE, MAY, AUGUST)));
+    }
+
+    @Test
+    void takesTheLaunchTimeForTheFirstLaunchIfNoInterfaceIsKnownToBeOlder() throws XMLStreamException {
+        for (String instance : List.of(launchedAt(JULY), launchedAt(JULY, AUGUST), launchedAt(JULY, "", "May"))) {
+            assertEquals(List.of(launches(JULY, JULY)), launchesOf(instance), instance);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "July", "2026-07-01", "2026-13-01T12:00:00.000Z"})
+    void readsAnInstanceWithAMalformedLaunchTimeAsOneOfUnknownAge(String launchTime) throws XMLStreamException {
+        assertEquals(List.of(Optional.empty()), launchesOf(launchedAt(launchTime, MAY)));
+    }
+
+    @Test
+    void keepsTheTimesOfEachInstanceApart() throws XMLStreamException {
+        assertEquals(
+                List.of(launches(MAY, JUNE), launches(JULY, AUGUST)),
+                launchesOf(launchedAt(JUNE, MAY), launchedAt(AUGUST, JULY)));
     }
 
     @ParameterizedTest
