@@ -98,11 +98,23 @@ final class OnCall {
         Optional<SimulatedServer> voter = running()
                 .filter(server -> server.disk.raftId.equals(plan.voter().raftId()))
                 .findFirst();
-        if (voter.isPresent() && !voter.get().hasMetadata) {
+        if (voter.isPresent() && cannotApply(voter.get())) {
             recoverByHand();
         } else if (voter.isPresent() && !(plan.isAutomatic() && history.settings.mode() == RecoveryMode.AUTO)) {
             history.launcherOf(voter.get()).orderAcceptingTheLoss();
         }
+    }
+
+    /// Whether the manual says to apply the plan by hand: the voter has no launcher, or never saw the dead servers'
+    /// instances.
+    private boolean cannotApply(SimulatedServer voter) {
+        if (!voter.hasMetadata) {
+            return true;
+        }
+        return history.launcherOf(voter)
+                .reportedDecision()
+                .filter(decision -> decision.isBlockedBy(BlockedReason.NAME_UNKNOWN))
+                .isPresent();
     }
 
     private void follow(Decision.Blocked<RecoveryPlan> blocked) {
