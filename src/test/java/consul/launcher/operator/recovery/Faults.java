@@ -101,6 +101,7 @@ final class Faults {
     void start(SimulatedServer server) {
         if (server.state == State.STOPPED) {
             server.change(State.RUNNING, history.now);
+            server.started = history.now;
             server.dies = Long.MAX_VALUE;
             server.boots = history.now + SimulatedEc2.BOOT;
             if (random.nextBoolean()) {

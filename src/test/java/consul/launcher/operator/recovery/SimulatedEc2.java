@@ -6,6 +6,7 @@ import consul.launcher.operator.aws.AwsFailure.Kind;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.Launches;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Answers;
 import java.time.Instant;
@@ -44,6 +45,11 @@ final class SimulatedEc2 {
     final List<SimulatedServer> servers = new ArrayList<>();
     final SimulatedNetwork network = new SimulatedNetwork();
     final List<Troubled> troubles = new ArrayList<>();
+
+    /// For how many seconds a terminated instance keeps its tags; AWS says only "a short while". By default it keeps
+    /// them for as long as EC2 lists it. `-Dsimulator.tagSeconds=60` sets another time.
+    long tagSeconds = Long.getLong("simulator.tagSeconds", Long.MAX_VALUE);
+
     private final List<String> freeAddresses = new ArrayList<>();
     private final SplittableRandom random;
     private int next = 10;
@@ -56,6 +62,11 @@ final class SimulatedEc2 {
 
     static Instant time(long second) {
         return Instant.ofEpochSecond(1_800_000_000L + second);
+    }
+
+    /// The instances with which a history begins are a day old.
+    private static Instant launchTime(long second) {
+        return time(second == 0 ? -86_400 : second);
     }
 
     /// A new instance with a new disk, or with one that belonged to another.
@@ -144,9 +155,11 @@ final class SimulatedEc2 {
             boolean wrong = foreign || server.id.equals(victim) || (victim.equals("*") && server != asker);
             Optional<String> address =
                     seen == State.TERMINATED ? Optional.empty() : Optional.of(Member.host(server.address));
-            Ec2Instance instance = new Ec2Instance(server.id, wrong ? State.TERMINATED : seen, address, GROUP);
+            State state = wrong ? State.TERMINATED : seen;
+            var launches = new Launches(launchTime(server.launched), launchTime(server.started));
+            var instance = new Ec2Instance(server.id, state, address, GROUP, Optional.of(launches));
             all.add(instance);
-            if (server.tagged) {
+            if (server.tagged && !server.isGoneFor(tagSeconds, now)) {
                 tagged.add(instance);
             }
         }

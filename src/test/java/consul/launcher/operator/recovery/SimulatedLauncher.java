@@ -8,6 +8,7 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.time.Durations;
 import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.recovery.Oracle.Event;
 import consul.launcher.operator.task.Decision;
@@ -290,7 +291,11 @@ final class SimulatedLauncher {
 
         @Override
         public DescribeInstancesResult byIds(Collection<String> ids, Duration within) {
-            return round.byId();
+            if (!(round.byId() instanceof Instances found)) {
+                return round.byId();
+            }
+            return new Instances(
+                    found.all().stream().filter(it -> ids.contains(it.id())).toList());
         }
 
         // ---- Consul's process

@@ -13,6 +13,9 @@ final class SimulatedServer {
 
     final String id;
     final long launched;
+    /// Its last launch. A start after a stop counts as one.
+    long started;
+
     boolean tagged = true;
 
     /// Its node name, and whether its node metadata has its instance id.
@@ -70,6 +73,7 @@ final class SimulatedServer {
         this.address = address;
         this.disk = disk;
         this.launched = now;
+        this.started = now;
         change(State.PENDING, now);
     }
 
@@ -80,6 +84,10 @@ final class SimulatedServer {
 
     boolean isGone() {
         return state == State.TERMINATED;
+    }
+
+    boolean isGoneFor(long seconds, long now) {
+        return isGone() && now - changes.getLast().at() >= seconds;
     }
 
     boolean isEnding() {
@@ -101,7 +109,7 @@ final class SimulatedServer {
 
     /// What EC2 says, behind by `lag`; null-free: `UNKNOWN` where it doesn't list it.
     State seen(long now, long lag) {
-        if (isGone() && now >= changes.getLast().at() + 3600) {
+        if (isGoneFor(3600, now)) {
             return State.UNKNOWN;
         }
         State seen = State.UNKNOWN;
