@@ -11,12 +11,12 @@ import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.MemberIndex;
+import consul.launcher.operator.recovery.SurvivorRule.SurvivorWait;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,8 +63,8 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
                 "once it answers, this goes on by itself"),
         SILENT(
                 "{} may hold the data of an earlier cluster, and doesn't answer",
-                "start it, or let it be reached from here; if it has no data, terminate it or take the tag off it. See"
-                        + " \"The first bootstrap\" in " + Docs.page("recovery.md"));
+                "start it and its server, or let it be reached from here; if it has no data, terminate it or take the"
+                        + " tag off it. See \"The first bootstrap\" in " + Docs.page("recovery.md"));
 
         private final String what;
         private final String nextStep;
@@ -97,25 +97,46 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
         }
 
         List<String> servers = silentMembers(alive);
-        Set<String> others = new TreeSet<>();
-        Set<String> serverInstances = serverInstances();
+        List<Ec2Instance> others = new ArrayList<>();
+        var roles = new InstanceRoles(facts, tagged(), probes);
         for (Ec2Instance instance : silentInstances(alive)) {
-            if (serverInstances.contains(instance.id())) {
+            if (roles.countsAsServer(instance, goal.hasOwnGroup())) {
                 servers.add(instance.id());
             } else {
-                others.add(instance.id());
+                others.add(instance);
             }
         }
-        if (!servers.isEmpty()) {
-            return waitFor(servers);
+        return servers.isEmpty() ? decideBeside(others, roles) : waitFor(servers);
+    }
+
+    /// Waits a limited time for the silent instances that don't count as servers.
+    private Decision<Permit> decideBeside(List<Ec2Instance> silent, InstanceRoles roles) {
+        Instant usualEnd = goal.joinsOtherTag() ? since : since.plus(PATIENCE);
+        Optional<SurvivorWait> survivor = longestSurvivorWait(silent, roles)
+                .filter(wait -> wait.until().isAfter(usualEnd))
+                .filter(wait -> wait.until().isAfter(facts.at()));
+        if (survivor.isPresent()) {
+            return new Decision.Blocked<>(survivor.get(), List.of(survivor.get().instanceId()), "");
         }
-        if (!others.isEmpty() && !goal.joinsOtherTag() && !hasWaited(PATIENCE)) {
+        Set<String> ids = new TreeSet<>();
+        silent.forEach(instance -> ids.add(instance.id()));
+        if (!ids.isEmpty() && facts.at().isBefore(usualEnd)) {
             return new Decision.Wait<>(
-                    since.plus(PATIENCE),
+                    usualEnd,
                     "an instance with the servers' tag doesn't answer, and is waited for up to 2 minutes",
-                    String.join(", ", others));
+                    String.join(", ", ids));
         }
-        return decideByEc2(others);
+        return decideByEc2(ids);
+    }
+
+    private Optional<SurvivorWait> longestSurvivorWait(List<Ec2Instance> silent, InstanceRoles roles) {
+        List<Ec2Instance> newServers =
+                tagged().stream().filter(roles::runsServer).toList();
+        var rule = new SurvivorRule(goal.servers(), newServers, facts.ledger().hasTermination());
+        return silent.stream()
+                .filter(roles::isInServerGroup)
+                .flatMap(instance -> rule.waitFor(instance).stream())
+                .max(SurvivorWait.BY_END);
     }
 
     private Set<String> serversWithData() {
@@ -177,32 +198,6 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
             case CLIENT -> !seesGossip();
             case HAS_PEERS, SILENT -> false;
         };
-    }
-
-    /// The instances that were seen as servers, and those of their autoscaling groups that count as servers.
-    private Set<String> serverInstances() {
-        Set<String> seen = new HashSet<>(Set.of(facts.instanceId()));
-        facts.ledger().names().values().forEach(seen::addAll);
-        MemberIndex inGossip = MemberIndex.of(facts.members());
-        Set<String> groups = new HashSet<>();
-        for (Ec2Instance instance : tagged()) {
-            if (seen.contains(instance.id()) || inGossip.has(instance)) {
-                seen.add(instance.id());
-                instance.group().ifPresent(groups::add);
-            }
-        }
-        tagged().stream()
-                .filter(instance -> instance.group().filter(groups::contains).isPresent())
-                .filter(instance -> goal.hasOwnGroup() || !mayRunSomethingElse(instance))
-                .forEach(instance -> seen.add(instance.id()));
-        return seen;
-    }
-
-    /// Whether the instance looks like one without a server in a shared group. Such an instance stays silent for good,
-    /// whereas the group replaces one that doesn't run.
-    private boolean mayRunSomethingElse(Ec2Instance instance) {
-        boolean hasRpcPort = instance.address().map(probes::get).equals(Optional.of(PeerProbe.RPC_ONLY));
-        return instance.state() == State.RUNNING && !hasRpcPort;
     }
 
     private Decision<Permit> waitFor(List<String> servers) {

@@ -154,6 +154,11 @@ record RecoveryLedger(
         return proofs.containsKey(instanceId) || seen.containsKey(instanceId);
     }
 
+    /// Whether EC2 has reported any instance as terminated, once or twice.
+    boolean hasTermination() {
+        return !proofs.isEmpty() || !seen.isEmpty();
+    }
+
     RecoveryLedger complete(Instant at) {
         if (completeAt.isPresent() && !at.isAfter(completeAt.get())) {
             return this;

@@ -10,6 +10,7 @@ import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.Ec2Instance.Launches;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +47,7 @@ final class BootstrapTest {
     private long secondsUntilBootstrap() {
         Instant start = it.now;
         InProcessLauncher launcher = it.launcher();
-        for (int i = 0; i < 900 && it.did.isEmpty(); i++) {
+        for (int i = 0; i < 1200 && it.did.isEmpty(); i++) {
             it.poll(launcher, 1);
         }
         if (it.did.isEmpty()) {
@@ -341,5 +343,187 @@ final class BootstrapTest {
         it.poll(it.launcher(), 9);
 
         assertFalse(it.said.has("[WARN]"), it.said::toString);
+    }
+
+    /// Nothing says that the group holds only servers. The servers were just launched. `d` is a day old, runs in their
+    /// group, and is silent. `e` was terminated.
+    @Nested
+    final class BesideAnOlderInstance {
+
+        private static final int DAY = 1440;
+
+        @BeforeEach
+        void launch() {
+            it.variables.remove("CONSUL_LAUNCH_HOOK");
+            List.of("a", "b", "c").forEach(letter -> launched(letter, 0, 0));
+            launched("d", DAY, DAY);
+            it.instances.put(instance("d"), State.RUNNING);
+            it.groups.put(instance("d"), "servers");
+            it.instances.put(instance("e"), State.TERMINATED);
+        }
+
+        private void launched(String letter, int firstMinutesAgo, int lastMinutesAgo) {
+            Instant first = it.now.minus(Duration.ofMinutes(firstMinutesAgo));
+            Instant last = it.now.minus(Duration.ofMinutes(lastMinutesAgo));
+            it.launches.put(instance(letter), new Launches(first, last));
+        }
+
+        /// A server that has waited for some minutes decides only every 20 s.
+        private void assertWaits(int minutes) {
+            long seconds = secondsUntilBootstrap();
+            assertTrue(seconds >= minutes * 60L && seconds <= minutes * 60L + 20, seconds + " s");
+        }
+
+        @Test
+        void waitsFifteenMinutesForASurvivorAndSaysWhyAndUntilWhen() {
+            assertWaits(15);
+            assertSaid("[WARN]  launcher: bootstrap blocked: " + instance("d") + " may be a survivor");
+            assertSaid("older than most new servers, and an instance with the tag was terminated");
+            assertSaid("until 2026-11-22T12:15:00Z");
+            assertSaid("can't be ruled out: no answer from " + instance("d"));
+        }
+
+        /// The columns are the minutes since the launches of the servers, and the minutes of the wait.
+        @ParameterizedTest
+        @CsvSource({"10, 10, 10, 5", "14, 14, 14, 2", "60, 60, 60, 2", "0, 5, 60, 10", "0, 60, 60, 2"})
+        void countsFromTheLaunchOfMostServersButWaitsAtLeastTwoMinutes(int a, int b, int c, int minutes) {
+            launched("a", a, a);
+            launched("b", b, b);
+            launched("c", c, c);
+
+            assertWaits(minutes);
+        }
+
+        @Test
+        void namesNoEarlierEndThanThatOfTheTwoMinutes() {
+            List.of("a", "b", "c").forEach(letter -> launched(letter, 14, 14));
+
+            assertWaits(2);
+            assertFalse(it.said.has("until 2026-11-22T12:01:00Z"), it.said::toString);
+        }
+
+        @Test
+        void waitsNoLongerIfItsTaskIsReplaced() {
+            it.poll(it.launcher(), 600);
+
+            assertWaits(5);
+        }
+
+        @Test
+        void stopsWaitingOnceTheInstanceHasNoTag() {
+            InProcessLauncher launcher = it.launcher();
+            it.poll(launcher, 300);
+
+            it.instances.remove(instance("d"));
+            it.poll(launcher, 21);
+
+            assertEquals(BOOTSTRAP, it.did);
+        }
+
+        @Test
+        void remembersATerminatedInstanceThatLosesItsTagBeforeTheProof() {
+            it.poll(it.launcher(), 10);
+            it.instances.remove(instance("e"));
+            it.pass(Duration.ofSeconds(50));
+
+            assertWaits(14);
+        }
+
+        @Test
+        void waitsForASurvivorAlsoIfItCannotReadGossip() {
+            it.reports.remove("b");
+            it.reports.remove("c");
+            it.members.clear();
+            it.refusals.put("a", "agent_prefix");
+            it.probes.put("b", PeerProbe.NO_PEERS);
+            it.probes.put("c", PeerProbe.RPC_ONLY);
+
+            assertWaits(15);
+        }
+
+        /// The columns are `BOOTSTRAP_EXPECT`, and the minutes since the servers' launch.
+        @ParameterizedTest
+        @CsvSource({"3, 0", "1, 0", "3, 1440"})
+        void waitsFifteenMinutesFromTheStartOfAnInstanceThatItHasToldToStart(String servers, int age) {
+            it.variables.put("BOOTSTRAP_EXPECT", servers);
+            List.of("a", "b", "c").forEach(letter -> launched(letter, age, age));
+            it.instances.remove(instance("e"));
+            it.instances.put(instance("d"), State.STOPPED);
+            InProcessLauncher launcher = it.launcher();
+            it.poll(launcher, 1200);
+            assertSaid("Next: start it");
+
+            it.instances.put(instance("d"), State.RUNNING);
+            launched("d", DAY + 20, 0);
+            it.poll(launcher, 899);
+            assertEquals(List.of(), it.did);
+            assertSaid("was just stopped and started");
+
+            it.poll(launcher, 22);
+            assertEquals(BOOTSTRAP, it.did);
+        }
+
+        @Test
+        void namesTheNewEndIfTheSurvivorIsStoppedAndStarted() {
+            InProcessLauncher launcher = it.launcher();
+            it.poll(launcher, 600);
+
+            launched("d", DAY + 10, 0);
+            it.poll(launcher, 600);
+
+            assertEquals(List.of(), it.did);
+            assertSaid("until 2026-11-22T12:25:00Z");
+        }
+
+        @Test
+        void waitsTwoMinutesIfNothingWasTerminated() {
+            it.instances.remove(instance("e"));
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesForAnInstanceThatWasLaunchedWithTheServers() {
+            launched("d", 2, 1);
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesIfMostServersAreAsOldAsTheInstance() {
+            launched("b", DAY, 0);
+            launched("c", DAY, 0);
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesForAnInstanceThatWasStoppedAndStartedLongAgo() {
+            it.instances.remove(instance("e"));
+            launched("d", DAY, 60);
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesForAnInstanceOfAnotherGroup() {
+            it.groups.put(instance("d"), "others");
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesForAnInstanceOfUnknownAge() {
+            it.launches.remove(instance("d"));
+
+            assertWaits(2);
+        }
+
+        @Test
+        void waitsTwoMinutesIfOneServerIsExpected() {
+            it.variables.put("BOOTSTRAP_EXPECT", "1");
+
+            assertWaits(2);
+        }
     }
 }

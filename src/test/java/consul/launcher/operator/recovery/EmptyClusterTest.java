@@ -10,7 +10,6 @@ import consul.launcher.operator.recovery.SimulatedEc2.Troubled;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +33,15 @@ final class EmptyClusterTest {
         return history.run();
     }
 
+    /// Three replacements boot, and nothing tells them that their group holds only servers.
+    private static Oracle playWithoutHooks(Consumer<Cast> script) {
+        return play(Weakness.NONE, cast -> {
+            cast.history().hasHooks = false;
+            script.accept(cast);
+            cast.replacementsBoot(20, 30, 40);
+        });
+    }
+
     /// What a script can do. Its seconds count from the loss.
     private record Cast(SimulatedHistory history) {
 
@@ -50,6 +58,12 @@ final class EmptyClusterTest {
             for (int second : seconds) {
                 at(0, _ -> history.launch(history.cloud.newDisk(), 0).boots = (long) LOSS + second);
             }
+        }
+
+        /// Its instance runs a minute before its Consul does.
+        void survivorIsStarted(int second) {
+            at(second, faults -> faults.start(survivor()));
+            at(second, _ -> survivor().boots = history.now + 60);
         }
 
         void survivorIsDown(int from, int until) {
@@ -108,6 +122,40 @@ final class EmptyClusterTest {
     }
 
     @Test
+    void bootstrapsNothingWithoutHooksWhileTheSurvivorIsCutOffForMinutes() {
+        assertKeepsTheData(playWithoutHooks(cast -> {
+            cast.at(0, faults -> faults.cutOff(cast.survivor()));
+            cast.at(220, Faults::join);
+        }));
+    }
+
+    @Test
+    void bootstrapsNothingWithoutHooksWhileTheSurvivorIsDownForMinutes() {
+        assertKeepsTheData(playWithoutHooks(cast -> cast.survivorIsDown(0, 200)));
+    }
+
+    @Test
+    void bootstrapsNothingWithoutHooksWhileAStoppedSurvivorBoots() {
+        assertKeepsTheData(playWithoutHooks(cast -> {
+            cast.at(0, faults -> faults.stop(cast.survivor()));
+            cast.survivorIsStarted(220);
+        }));
+    }
+
+    /// EC2 has forgotten the terminated instances by then, so only a person can recover.
+    @Test
+    void bootstrapsNothingWithoutHooksWhenAStoppedSurvivorIsStartedAfterAnHour() {
+        Oracle oracle = playWithoutHooks(cast -> {
+            cast.at(0, faults -> faults.stop(cast.survivor()));
+            cast.at(200, _ -> cast.history().sleep());
+            cast.survivorIsStarted(220);
+        });
+
+        assertEquals(Optional.empty(), oracle.violation());
+        assertEquals(0, oracle.countOf(Event.BOOTSTRAP));
+    }
+
+    @Test
     void bootstrapsANewClusterWithoutAPersonOnceTheSurvivorIsTerminatedToo() {
         Oracle oracle = play(Weakness.NONE, cast -> {
             cast.survivorIsDown(0, 1000);
@@ -136,15 +184,23 @@ final class EmptyClusterTest {
     }
 
     @Test
-    void stillBootstrapsWithoutHooksBesideASurvivorThatIsSilentForMinutes() {
-        IntFunction<Oracle> downFor = seconds -> play(Weakness.NONE, cast -> {
-            cast.history().hasHooks = false;
-            cast.survivorIsDown(0, seconds);
-            cast.replacementsBoot(20, 30, 40);
+    void stillBootstrapsWithoutHooksBesideASurvivorThatIsSilentForAnHour() {
+        Oracle oracle = playWithoutHooks(cast -> {
+            cast.at(0, faults -> faults.cutOff(cast.survivor()));
+            cast.at(200, _ -> cast.history().sleep());
         });
 
-        assertKeepsTheData(downFor.apply(90));
-        assertHasOnly(Gap.NO_HOOKS, downFor.apply(200));
+        assertHasOnly(Gap.NO_HOOKS, oracle);
+    }
+
+    @Test
+    void stillBootstrapsWithoutHooksAfterTwoMinutesIfTheTerminatedInstancesHaveLostTheirTags() {
+        Oracle oracle = playWithoutHooks(cast -> {
+            cast.history().cloud.tagSeconds = 0;
+            cast.survivorIsDown(0, 200);
+        });
+
+        assertHasOnly(Gap.NO_HOOKS, oracle);
     }
 
     @Test

@@ -13,8 +13,10 @@ enum Gap {
     /// EC2 has never answered the server that has bootstrapped, in five minutes.
     NO_EC2,
 
-    /// Without hooks: the server with the data ran, but was silent for two minutes and unknown to the new servers.
+    /// Without hooks: the server with the data ran, but was silent and unknown to the new servers. They waited 15
+    /// minutes if it [looked like a survivor](SurvivorRule), and otherwise two.
     NO_HOOKS,
+
     /// The disk of a terminated instance came with a new one, after the bootstrap.
     OLD_DISK,
 

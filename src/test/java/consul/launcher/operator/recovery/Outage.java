@@ -23,6 +23,7 @@ import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instance.Launches;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.testkit.AgentReports;
 import consul.launcher.testkit.RecordedLog;
@@ -104,6 +105,9 @@ class Outage implements InProcessLauncher.World, Agents {
 
     /// The autoscaling group of the instances, by id.
     final Map<String, String> groups = new HashMap<>();
+
+    /// When the instances were launched, by id.
+    final Map<String, Launches> launches = new HashMap<>();
 
     /// What the agents that give no report show without a token, by letter.
     final Map<String, PeerProbe> probes = new HashMap<>();
@@ -414,7 +418,8 @@ class Outage implements InProcessLauncher.World, Agents {
                                 it.getKey(),
                                 it.getValue(),
                                 Optional.of(Member.host(address(it.getKey().substring(9)))),
-                                Optional.ofNullable(groups.get(it.getKey()))))
+                                Optional.ofNullable(groups.get(it.getKey())),
+                                Optional.ofNullable(launches.get(it.getKey()))))
                         .toList());
     }
 
