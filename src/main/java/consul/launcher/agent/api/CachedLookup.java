@@ -11,7 +11,7 @@ import static consul.launcher.agent.api.ApiRequest.get;
 public record CachedLookup(Outcome outcome, String fault) {
 
     /// gRPC's answer from a server that has `rpc.enable_streaming = false`.
-    private static final String NOT_SERVED = "code = Unimplemented";
+    private static final String NOT_SERVED = "unknown service subscribe.";
 
     public enum Outcome {
         WORKS,
