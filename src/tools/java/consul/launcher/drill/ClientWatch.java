@@ -30,7 +30,7 @@ final class ClientWatch implements AutoCloseable {
 
     /// A client of a small cluster moves to another server every 2 to 3 minutes (`delayer` in Consul's
     /// agent/router/manager.go). Until then an old connection can hide that the client can't open a new one.
-    private static final Duration REBALANCE = Duration.ofSeconds(180);
+    private static final Duration REBALANCE = Duration.ofMinutes(3);
 
     /// For how long answers are judged at least, if the servers last changed long ago.
     private static final Duration SHORTEST_WATCH = Duration.ofSeconds(30);
