@@ -29,7 +29,8 @@ final class EcsCluster implements AutoCloseable {
 
     /// As above, and the second client joins only by tag.
     void formWithClientByTag() {
-        form(stage::launchSecureClientByTag);
+        // The launcher trusts an older Consul's search at first, which would add up to 25 s to each start.
+        form(stage.cluster().consul().isBefore(1, 22) ? stage::launchClient : stage::launchSecureClientByTag);
     }
 
     private void form(Supplier<LocalAgent> launchSecondClient) {

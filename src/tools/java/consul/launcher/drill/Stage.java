@@ -325,12 +325,8 @@ final class Stage implements AutoCloseable {
     }
 
     /// As above, for a client with TLS that is given no server's address. Consul's own search by tag can't reach the
-    /// EC2 mock, so the client depends on its launcher's search. Before Consul 1.22 it gets addresses too, since
-    /// the launcher leaves a secure client's first search to such a Consul.
+    /// EC2 mock, so the client depends on its launcher's search.
     LocalAgent launchSecureClientByTag() {
-        if (cluster.consul().isBefore(1, 22)) {
-            return launchClient();
-        }
         LocalAgent.Spec spec = launchClientInstance();
         joiningByTag.add(spec);
         note(spec.id() + " joins only by tag");
