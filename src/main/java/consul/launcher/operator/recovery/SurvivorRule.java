@@ -58,28 +58,32 @@ record SurvivorRule(int expectedServers, List<Ec2Instance> newServers, boolean h
             return Optional.empty();
         }
         Launches launches = silent.launches().get();
-        return Stream.of(afterRestart(silent.id(), launches), afterReplacement(silent.id(), launches))
+        Optional<Instant> replaced = launchOfYoungerMajority(launches);
+        if (replaced.isEmpty()) {
+            return Optional.empty();
+        }
+        return Stream.of(afterRestart(silent.id(), launches), afterTermination(silent.id(), replaced.get()))
                 .flatMap(Optional::stream)
                 .max(SurvivorWait.BY_END);
     }
 
     /// The wait for an instance that was stopped and started. The log asks for that start, and the instance runs
-    /// minutes before its server does. No other sign is required: EC2 may have forgotten the terminated instances.
+    /// minutes before its server does. No termination is required: EC2 may have forgotten the terminated instances.
     private static Optional<SurvivorWait> afterRestart(String id, Launches launches) {
         if (!isLaterLaunch(launches.last(), launches.first())) {
             return Optional.empty();
         }
-        Instant until = launches.last().plus(PATIENCE);
-        return Optional.of(new SurvivorWait(id, "It was just stopped and started", until));
+        String sign = "It is older than most new servers, and was just stopped and started";
+        return Optional.of(new SurvivorWait(id, sign, launches.last().plus(PATIENCE)));
     }
 
-    /// The wait for an instance whose peers seem to have been replaced. A single server leaves no survivor.
-    private Optional<SurvivorWait> afterReplacement(String id, Launches launches) {
+    /// The wait for an instance whose peers seem to have been terminated. A single server leaves no survivor.
+    private Optional<SurvivorWait> afterTermination(String id, Instant replaced) {
         if (expectedServers <= 1 || !hasSeenTermination) {
             return Optional.empty();
         }
         String sign = "It is older than most new servers, and an instance with the tag was terminated";
-        return launchOfYoungerMajority(launches).map(launch -> new SurvivorWait(id, sign, launch.plus(PATIENCE)));
+        return Optional.of(new SurvivorWait(id, sign, replaced.plus(PATIENCE)));
     }
 
     /// The time since which a majority of the expected servers was launched, counting only those that are younger

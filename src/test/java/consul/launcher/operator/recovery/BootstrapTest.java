@@ -443,7 +443,7 @@ final class BootstrapTest {
 
         /// The columns are `BOOTSTRAP_EXPECT`, and the minutes since the servers' launch.
         @ParameterizedTest
-        @CsvSource({"3, 0", "1, 0", "3, 1440"})
+        @CsvSource({"3, 0", "1, 0", "3, 600"})
         void waitsFifteenMinutesFromTheStartOfAnInstanceThatItHasToldToStart(String servers, int age) {
             it.variables.put("BOOTSTRAP_EXPECT", servers);
             List.of("a", "b", "c").forEach(letter -> launched(letter, age, age));
@@ -493,6 +493,15 @@ final class BootstrapTest {
         void waitsTwoMinutesIfMostServersAreAsOldAsTheInstance() {
             launched("b", DAY, 0);
             launched("c", DAY, 0);
+
+            assertWaits(2);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"1", "3"})
+        void waitsTwoMinutesIfTheWholeGroupWasStoppedAndStarted(String servers) {
+            it.variables.put("BOOTSTRAP_EXPECT", servers);
+            List.of("a", "b", "c", "d").forEach(letter -> launched(letter, DAY, 0));
 
             assertWaits(2);
         }
