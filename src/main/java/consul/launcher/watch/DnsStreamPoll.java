@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /// Restarts a client whose lookups through the DNS cache fail while its other lookups work. If that doesn't help, or
@@ -37,6 +38,9 @@ final class DnsStreamPoll {
     /// The number of the name that is asked for.
     private long name = 1;
 
+    /// The name that was last answered. It stands for the applications' names in use, which the cache has too.
+    private OptionalLong nameInUse = OptionalLong.empty();
+
     private Instant nameExpires;
     private Optional<Instant> failingSince = Optional.empty();
     private boolean hasTriedRestart;
@@ -53,8 +57,13 @@ final class DnsStreamPoll {
 
     /// @param isReady whether the client is ready. Otherwise the cache's last answers are worth keeping
     void poll(boolean isReady) {
-        if (!isReady || cache == DnsCache.OFF || consul.runsWithout(AgentArguments.DNS_CACHE)) {
+        if (cache == DnsCache.OFF || consul.runsWithout(AgentArguments.DNS_CACHE)) {
             failingSince = Optional.empty();
+            return;
+        }
+        if (!isReady) {
+            failingSince = Optional.empty();
+            keepNameInUse();
             return;
         }
         CachedLookup lookup = lookUp.apply(name);
@@ -68,7 +77,16 @@ final class DnsStreamPoll {
         }
     }
 
+    /// Consul drops a name after 20 minutes without a lookup, and applications go on asking in an outage.
+    private void keepNameInUse() {
+        if (nameInUse.isPresent() && !clock.instant().isBefore(nameExpires)) {
+            var _ = lookUp.apply(nameInUse.getAsLong());
+            nameExpires = clock.instant().plus(NAME_LIFETIME);
+        }
+    }
+
     private void worked() {
+        nameInUse = OptionalLong.of(name);
         failingSince = Optional.empty();
         hasTriedRestart = false;
         log.fixed(TOPIC, "lookups through the DNS cache work again");
@@ -95,13 +113,17 @@ final class DnsStreamPoll {
         consul.restartClient();
     }
 
-    /// The previous name stands for the names in use, since the cache has its answer already.
     private boolean isConfirmed(Duration failing) {
         if (failing.compareTo(PATIENCE) < 0) {
             return false;
         }
-        return failing.compareTo(PATIENCE_WITH_NEW_NAMES) >= 0
-                || lookUp.apply(name - 1).outcome() == Outcome.FAILS;
+        return failing.compareTo(PATIENCE_WITH_NEW_NAMES) >= 0 || doNamesInUseFail();
+    }
+
+    /// Without a name in use, one that was never asked for takes its place. A new name is tried at once, whereas the
+    /// failing name waits for its next attempt.
+    private boolean doNamesInUseFail() {
+        return lookUp.apply(nameInUse.orElse(0)).outcome() == Outcome.FAILS;
     }
 
     private void giveUp(String fault, String remedy) {

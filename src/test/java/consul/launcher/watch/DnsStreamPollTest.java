@@ -10,7 +10,9 @@ import consul.launcher.watch.dispatch.ConsulPause;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,27 @@ final class DnsStreamPollTest {
         poll(watch, 600);
         isReady = true;
         poll(watch, 25);
+
+        assertEquals(List.of(), control.actions);
+    }
+
+    /// Consul drops a name after 20 minutes without a lookup, and applications go on asking for theirs.
+    @Test
+    void doesNotTakeNamesInUseForLostAfterALongOutage() {
+        DnsStreamPoll watch = watch(DnsCache.BY_LAUNCHER);
+        poll(watch, 5);
+        var lastLookups = new HashMap<>(Map.of(asked.getFirst(), now));
+        outcomes = name -> {
+            boolean isCached =
+                    now.isBefore(lastLookups.getOrDefault(name, Instant.MIN).plusSeconds(1200));
+            lastLookups.computeIfPresent(name, (_, _) -> isCached ? now : Instant.MIN);
+            return isCached ? Outcome.WORKS : Outcome.FAILS;
+        };
+
+        isReady = false;
+        poll(watch, 3600);
+        isReady = true;
+        poll(watch, 180);
 
         assertEquals(List.of(), control.actions);
     }
