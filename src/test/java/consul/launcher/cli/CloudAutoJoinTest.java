@@ -36,21 +36,27 @@ final class CloudAutoJoinTest {
         assertEquals(obstacle, found.map(Obstacle::text).orElse(""));
     }
 
+    /// With its own `-retry-interval` the agent isn't joined through its API, so it must not wait for the search.
     @ParameterizedTest
     @CsvSource({
-        "UNREACHABLE,  10.1.0.5,                                   true",
-        "UNKNOWN_HOST, 10.1.0.5,                                   false",
-        "UNREACHABLE,  provider=aws tag_key=Role tag_value=consul, false"
+        "OTHER,       UNREACHABLE,  10.1.0.5,     -ui,                true,  true",
+        "OTHER,       UNKNOWN_HOST, 10.1.0.5,     -ui,                false, true",
+        "HTTPS_PROXY, CONNECTED,    10.1.0.5,     -ui,                false, false",
+        "OTHER,       UNREACHABLE,  provider=aws, -ui,                false, false",
+        "OTHER,       UNREACHABLE,  provider=aws, -retry-interval=5s, true,  true"
     })
-    void endsConsulsSearchOnlyIfItWouldWaitAndNoWanJoinNeedsIt(Reach reach, String wanJoin, boolean isEnded) {
+    void endsConsulsSearchOnlyWhereItWouldHoldTheStartUp(
+            String variable, Reach reach, String wanJoin, String flag, boolean isEnded, boolean failsAtOnce) {
         Settings settings = Settings.read(new Environment(Map.of()));
-        var explicit = ExplicitSettings.of(List.of("-server", "-retry-join-wan", wanJoin));
+        var explicit = ExplicitSettings.of(List.of("-server", "-retry-join-wan", wanJoin, flag));
         var server = new AgentDefinition(settings.agent(), explicit);
         Discovery discovery = Discovery.of(server, Optional.empty(), new Diagnostics());
 
-        Obstacle obstacle = search("1.22.0", "OTHER", reach).obstacle(discovery).orElseThrow();
+        Obstacle obstacle =
+                search("1.22.0", variable, reach).obstacle(discovery).orElseThrow();
 
         assertEquals(isEnded, obstacle.environment().containsKey("AWS_ENDPOINT_URL_EC2"));
+        assertEquals(failsAtOnce, obstacle.failsAtOnce());
     }
 
     private static CloudAutoJoin search(String version, String variable, Reach reach) {

@@ -51,7 +51,7 @@ final class CertificateWait implements ClientSetup.StartPoll {
         this.client = client;
         this.clock = clock;
         this.chance = chance;
-        this.log = log.withoutRepetitions();
+        this.log = log;
     }
 
     @Override
@@ -80,8 +80,8 @@ final class CertificateWait implements ClientSetup.StartPoll {
         if (!found.isSameStartAs(passed)) {
             repeats = 0;
             restartWith(found);
-        } else if (found.areNeeded() && repeats < MAX_REPEATS) {
-            // Where Consul's own search works, each restart would cost several requests to EC2.
+        } else if (found.areTriedAtOnce() && repeats < MAX_REPEATS) {
+            // A restart would cut a slow search short. If the search works, each would cost several requests to EC2.
             repeats++;
             restartWith(found);
         }

@@ -54,25 +54,34 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
 
     /// Why Consul's search fails or may fail.
     ///
-    /// @param environment variables that make it fail at once. Consul ends its search before it tries any address,
-    ///     and that takes a minute and a half where packets are dropped
-    public record Obstacle(String text, Map<String, String> environment) {
+    /// @param failsAtOnce whether the search ends without a wait. Consul ends its search before it tries any
+    ///     address, and that takes a minute and a half where packets are dropped
+    /// @param environment variables that make it fail at once
+    public record Obstacle(String text, boolean failsAtOnce, Map<String, String> environment) {
 
-        Obstacle(String text) {
-            this(text, Map.of());
+        static Obstacle immediate(String text) {
+            return new Obstacle(text, true, Map.of());
+        }
+
+        static Obstacle slow(String text) {
+            return new Obstacle(text, false, Map.of());
         }
     }
 
     /// Searches in Consul's place. Passes no address if Consul's search works, or if the launcher will make the running
     /// agent join through its API, which doesn't delay the start.
     public PassedServers serversToPass(Discovery discovery, Consumer<String> warnings, Log log) {
-        boolean supervises = settings.container().mode() == ContainerSettings.Mode.SUPERVISE;
-        boolean joinsByApi = supervises && !discovery.hasOwnPace() && !discovery.guardsApi();
+        boolean joinsByApi = hasFirstJoin(discovery) && !discovery.guardsApi();
         if (!discovery.searchesByTag() || joinsByApi) {
             return PassedServers.NONE;
         }
         Optional<Obstacle> obstacle = obstacle(discovery);
         return obstacle.isEmpty() ? PassedServers.NONE : search(obstacle, discovery, warnings, log);
+    }
+
+    /// Whether the operator tries to join the starting agent through its API.
+    private boolean hasFirstJoin(Discovery discovery) {
+        return settings.container().mode() == ContainerSettings.Mode.SUPERVISE && !discovery.hasOwnPace();
     }
 
     /// Searches even if nothing seems to be in the way of Consul's search.
@@ -109,7 +118,7 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         }
         Optional<Sourced<URI>> custom = settings.ec2Api().endpoint();
         if (custom.isPresent()) {
-            return Optional.of(new Obstacle("this Consul can't search by tag while "
+            return Optional.of(Obstacle.immediate("this Consul can't search by tag while "
                     + custom.get().origin().detail() + " is set"));
         }
         Optional<Sourced<String>> region = settings.agent().region().or(identity::region);
@@ -119,21 +128,24 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
         URI endpoint = dualStackEndpoint(region.get().value());
         String searches = "this Consul searches by tag at " + endpoint.getHost();
         if (settings.ec2Api().proxies().of(endpoint).isPresent()) {
-            return Optional.of(new Obstacle(searches + ", which the proxy may not allow"));
+            return Optional.of(Obstacle.slow(searches + ", which the proxy may not allow"));
         }
         Reach reach = probe.apply(endpoint);
         if (reach == Reach.CONNECTED) {
             return Optional.empty();
         }
         String text = searches + ", which can't be reached";
-        // The variable ends all of Consul's searches until its next start, also those for other datacenters.
-        if (reach == Reach.UNKNOWN_HOST || discovery.searchesWan()) {
-            return Optional.of(new Obstacle(text));
+        if (reach == Reach.UNKNOWN_HOST) {
+            return Optional.of(Obstacle.immediate(text));
+        }
+        // The variable would end the search for other datacenters too, until Consul's next start.
+        if (discovery.searchesWan() && hasFirstJoin(discovery)) {
+            return Optional.of(Obstacle.slow(text));
         }
         // EC2's usual endpoint, since script checks and watch handlers inherit the variable.
         Map<String, String> environment = Map.of(
                 Variables.AWS_ENDPOINT_URL_EC2.name(), ipv4Endpoint(region.get().value()));
-        return Optional.of(new Obstacle(text, environment));
+        return Optional.of(new Obstacle(text, /* failsAtOnce= */ true, environment));
     }
 
     private static String ipv4Endpoint(String region) {

@@ -25,9 +25,9 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
         return obstacle.isPresent() && addresses.value().isEmpty();
     }
 
-    /// Whether Consul depends on these addresses.
-    public boolean areNeeded() {
-        return obstacle.isPresent() && !areMissing();
+    /// Whether Consul goes straight to these addresses, since its own search fails at once.
+    public boolean areTriedAtOnce() {
+        return obstacle.filter(CloudAutoJoin.Obstacle::failsAtOnce).isPresent() && !areMissing();
     }
 
     /// Keeps the earlier addresses if this search has found none.

@@ -19,8 +19,10 @@ import org.junit.jupiter.api.Test;
 final class CertificateWaitTest implements CertificateWait.Client {
 
     private static final Optional<Obstacle> NO_OBSTACLE = Optional.empty();
-    private static final Optional<Obstacle> FAILS = Optional.of(new Obstacle("fails", Map.of()));
-    private static final Optional<Obstacle> HANGS = Optional.of(new Obstacle("hangs", Map.of("VARIABLE", "ends it")));
+    private static final Optional<Obstacle> FAILS = Optional.of(new Obstacle("fails", true, Map.of()));
+    private static final Optional<Obstacle> PROXY = Optional.of(new Obstacle("may wait", false, Map.of()));
+    private static final Optional<Obstacle> HANGS =
+            Optional.of(new Obstacle("hangs", true, Map.of("VARIABLE", "ends it")));
 
     private Instant now = Instant.EPOCH;
     private final CertificateWait wait =
@@ -72,6 +74,16 @@ final class CertificateWaitTest implements CertificateWait.Client {
         poll(3600);
 
         assertEquals(List.of(found), restarts);
+    }
+
+    @Test
+    void letsASlowSearchOfConsulEndIfTheServersAreTheSame() {
+        passed = servers(PROXY, "10.0.0.1");
+        found = passed;
+
+        poll(600);
+
+        assertEquals(List.of(), restarts);
     }
 
     @Test
