@@ -134,9 +134,8 @@ final class ClientWatch implements AutoCloseable {
 
     /// Asks for the name in use and for a new one. Returns whether all answers were right.
     private boolean round() {
-        String newName = catalog.addName();
-        // Meanwhile the new name reaches the followers, which answer stale reads.
         LockSupport.parkNanos(PACE.toNanos());
+        String newName = catalog.addName();
         List<Expectation> expectations = new ArrayList<>(expectationsOf(HistoryCatalog.IN_USE));
         expectations.addAll(expectationsOf(newName));
         List<Lookup> lookups = askClients(expectations);

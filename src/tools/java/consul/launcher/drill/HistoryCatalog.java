@@ -1,5 +1,6 @@
 package consul.launcher.drill;
 
+import consul.launcher.testkit.LocalAgent;
 import java.net.HttpURLConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -47,12 +48,16 @@ final class HistoryCatalog {
         stage.note("the catalog changes: an instance fails, one is deregistered, one is new, and a node moves");
     }
 
-    /// Registers a name that no cache has, and returns it.
+    /// Registers a name that no cache has. Returns it once each server has it, since followers answer stale reads.
     String addName() {
         int number = ++nodes;
         String name = "new-" + number;
         registerInstance(name, new Node(name, number), Question.TAG, "passing");
         createQuery(name);
+        for (LocalAgent server : stage.servers()) {
+            String path = "/v1/query/" + name + "/execute?stale";
+            stage.until(name + " at " + server, () -> server.get(path).isPresent());
+        }
         return name;
     }
 
