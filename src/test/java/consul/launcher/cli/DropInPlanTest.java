@@ -75,6 +75,65 @@ final class DropInPlanTest {
         assertTrue(lines.getFirst().contains("no sign of AWS"), plan);
     }
 
+    /// A host's network has a network device, or Docker's bridge.
+    @ParameterizedTest
+    @CsvSource({
+        "device, agent -retry-join=192.0.2.1",
+        "device, agent -server -bootstrap-expect=1",
+        "device, agent -server -node=one -advertise=192.0.2.7",
+        "bridge, agent -retry-join=192.0.2.1"
+    })
+    void keepsTheApiOnLoopbackInTheNetworkOfAHostOutsideAws(String sign, String command) {
+        answerWhatNeedsNoRequest();
+        write("sys/class/net/eth0/" + sign, "");
+
+        String plan = plan(0, command.split(" ", -1));
+
+        assertFalse(plan.contains("-client=0.0.0.0"), plan);
+        assertTrue(plan.contains("the API stays on 127.0.0.1"), plan);
+    }
+
+    @Test
+    void opensTheApiOfAContainerOnABridgeOutsideAws() {
+        write("sys/class/net/eth0/address", "02:42:ac:11:00:02");
+
+        String plan = plan(0, "agent", "-server", "-bootstrap-expect=1");
+
+        assertTrue(plan.contains("-client=0.0.0.0"), plan);
+        assertFalse(plan.contains("API is open"), plan);
+    }
+
+    @Test
+    void opensTheApiOfAServerOnEc2ThatNeedsNoMetadata() {
+        answerWhatNeedsNoRequest();
+        write("sys/class/net/eth0/device", "");
+        write("sys/class/dmi/id/sys_vendor", "Amazon EC2");
+
+        String plan = plan(0, "agent", "-server", "-node=one", "-advertise=192.0.2.7");
+
+        assertTrue(plan.contains("-client=0.0.0.0"), plan);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-server", "-retry-join=192.0.2.1"})
+    void warnsOfTheOpenApiInAHostsNetworkIfMetadataIsTurnedOff(String flag) {
+        launcher.identity = (_, _) -> new IdentityLookup.Found(Identity.unknown());
+        set("CONSUL_METADATA=none");
+        write("sys/class/net/eth0/device", "");
+
+        String plan = plan(0, "agent", flag);
+
+        assertTrue(plan.contains("-client=0.0.0.0"), plan);
+        assertWarns("the HTTP API is open on every interface", plan);
+    }
+
+    /// As the real lookup does for an agent with its own name and address.
+    private void answerWhatNeedsNoRequest() {
+        IdentityLookup silent = launcher.identity;
+        launcher.identity = (settings, wanted) ->
+                wanted.isEmpty() ? new IdentityLookup.Found(Identity.unknown()) : silent.find(settings, wanted);
+    }
+
     @Test
     void doctorMissesNoMetadataWithoutASignOfAws() {
         launcher.run(home, "", "doctor", "agent", "-server");

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /// @param hasAddress whether an address is on one of this network namespace's interfaces
 /// @param isOnPhysicalInterface whether an address belongs to a network device and not to a virtual interface, as with
 ///     host networking
+/// @param network what is known of the agent's network if no metadata describes it
 /// @param hasNodeId whether the data directory has a node id
 /// @param name the host name
 /// @param data the agent's data directory
@@ -19,8 +20,19 @@ import java.util.function.Supplier;
 public record Host(
         Predicate<String> hasAddress,
         Predicate<String> isOnPhysicalInterface,
+        Network network,
         boolean hasNodeId,
         String name,
         Path data,
         Sourced<List<String>> foundServers,
-        Supplier<ConsulVersion> version) {}
+        Supplier<ConsulVersion> version) {
+
+    public enum Network {
+        /// Metadata or the advertise address shows whose network it is, or it is the container's own.
+        ORDINARY,
+        /// The network of a host that shows no sign of AWS. No security group may stand before it.
+        HOST_OUTSIDE_AWS,
+        /// The network of a host, and `CONSUL_METADATA` is `none`.
+        HOST_WITHOUT_METADATA
+    }
+}

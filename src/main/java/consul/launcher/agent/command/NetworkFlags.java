@@ -92,9 +92,9 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
     }
 
     List<Flag> client() {
-        // With host networking, 0.0.0.0 would open a client's API on the instance's address.
-        if (agent.isClient() && usesHostNetwork()) {
-            diagnostics.note("-client not passed: with host networking a client's API stays on 127.0.0.1");
+        Optional<String> closed = networkReasonForLoopback();
+        if (closed.isPresent()) {
+            diagnostics.note("-client not passed: " + closed.get());
             return List.of();
         }
         Optional<Problem> reason = api().reasonForLoopback();
@@ -106,8 +106,20 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
             diagnostics.warn("-client=0.0.0.0, though whether this task uses host networking isn't known; give"
                     + " -client=127.0.0.1 if it does");
         }
-        String scope = usesHostNetwork() ? "every interface of the instance" : "every interface of the container";
+        String scope = reachesHostInterfaces() ? "every interface of the instance" : "every interface of the container";
         return List.of(Flag.of(Origin.byDefault(scope), "-client=0.0.0.0"));
+    }
+
+    /// With host networking, 0.0.0.0 opens the API at all of the host's addresses. Only a server on AWS needs that,
+    /// since the other servers' launchers ask it.
+    private Optional<String> networkReasonForLoopback() {
+        if (host.network() == Host.Network.HOST_OUTSIDE_AWS) {
+            return Optional.of("with host networking outside AWS the API stays on 127.0.0.1; CONSUL_CLIENT opens it");
+        }
+        if (agent.isClient() && usesHostNetwork()) {
+            return Optional.of("with host networking a client's API stays on 127.0.0.1");
+        }
+        return Optional.empty();
     }
 
     private void warnOfLoopback(Problem reason) {
@@ -118,14 +130,14 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
     /// With host networking and in awsvpc mode no port mapping stands between the API and the network.
     void warnOfOpenApi() {
         ApiExposure api = api();
-        boolean isClosed = (agent.isClient() && usesHostNetwork())
+        boolean isClosed = networkReasonForLoopback().isPresent()
                 || api.reasonForLoopback().isPresent();
         String derivedClient = isClosed ? ApiExposure.LOOPBACK : "0.0.0.0";
         if (!api.listensOnNetwork(derivedClient)) {
             return;
         }
         api.commandsWithoutToken().ifPresent(this::warnOfCommands);
-        if (usesHostNetwork() && api.listensEverywhere(derivedClient)) {
+        if (reachesHostInterfaces() && api.listensEverywhere(derivedClient)) {
             api.missingProtection().ifPresent(this::warnOfOpenInstance);
         }
         if (agent.isClient() && identity.networkMode() == NetworkMode.AWSVPC) {
@@ -152,6 +164,11 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
 
     private ApiExposure api() {
         return new ApiExposure(agent.explicit());
+    }
+
+    /// Whether 0.0.0.0 stands for the host's interfaces, and not for the container's.
+    private boolean reachesHostInterfaces() {
+        return usesHostNetwork() || host.network() != Host.Network.ORDINARY;
     }
 
     private boolean usesHostNetwork() {

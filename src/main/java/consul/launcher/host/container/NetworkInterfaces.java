@@ -1,5 +1,6 @@
 package consul.launcher.host.container;
 
+import consul.launcher.common.files.DirectoryListing;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -73,6 +74,19 @@ public final class NetworkInterfaces {
             NetworkInterface found = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address));
             return found != null && Files.exists(Path.of("/sys/class/net", found.getName(), "device"));
         } catch (IllegalArgumentException | SocketException e) {
+            return false;
+        }
+    }
+
+    /// Whether the interfaces are a host's, and not a container's own: one is a network device, or a bridge such as
+    /// Docker's. They are read from sysfs, since the JDK leaves out a device without an address, as in a bond.
+    ///
+    /// @param sys where sysfs is mounted
+    public static boolean areOfHost(Path sys) {
+        try {
+            return DirectoryListing.of(sys.resolve("class/net")).stream()
+                    .anyMatch(each -> Files.exists(each.resolve("device")) || Files.exists(each.resolve("bridge")));
+        } catch (IOException e) {
             return false;
         }
     }

@@ -39,6 +39,11 @@ public record Identity(
         return Optional.of(id.value());
     }
 
+    /// Whether a metadata service has answered. The region doesn't show that, since a variable may have set it.
+    public boolean hasMetadata() {
+        return nodeName.isPresent() || address.isPresent() || !nodeMeta.isEmpty();
+    }
+
     public Identity withNodeMeta(String key, Sourced<String> value) {
         Map<String, Sourced<String>> more = new LinkedHashMap<>(nodeMeta);
         more.put(key, value);

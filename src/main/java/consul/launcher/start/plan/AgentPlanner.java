@@ -9,6 +9,7 @@ import consul.launcher.agent.command.Host;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
@@ -94,7 +95,8 @@ final class AgentPlanner {
         // The command line.
         PassedServers servers = knownServers.orElseGet(() -> searchServers(cluster, identity, discovery));
         servers.explain(diagnostics);
-        var builder = new AgentCommandBuilder(agent, identity, host(data, servers.addresses()), diagnostics);
+        Host host = host(network(instance, signs), data, servers.addresses());
+        var builder = new AgentCommandBuilder(agent, identity, host, diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
         List<Flag> deferral = newServer.deferralOfBootstrap(identity);
 
@@ -153,12 +155,24 @@ final class AgentPlanner {
                 .serversToPass(discovery, diagnostics::warn, context.log());
     }
 
-    private Host host(Path data, Sourced<List<String>> foundServers) {
+    private Host.Network network(Identity instance, AwsSigns signs) {
+        if (instance.hasMetadata()
+                || !NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"))) {
+            return Host.Network.ORDINARY;
+        }
+        if (settings.metadata().mode() == MetadataSettings.Mode.NONE) {
+            return Host.Network.HOST_WITHOUT_METADATA;
+        }
+        return signs.exist() ? Host.Network.ORDINARY : Host.Network.HOST_OUTSIDE_AWS;
+    }
+
+    private Host host(Host.Network network, Path data, Sourced<List<String>> foundServers) {
         // If the file can't be checked, assume that it exists.
         boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
         return new Host(
                 interfaces::has,
                 interfaces::isOnPhysicalInterface,
+                network,
                 hasNodeId,
                 context.hostName(),
                 data,

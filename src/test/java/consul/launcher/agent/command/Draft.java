@@ -104,6 +104,7 @@ public final class Draft {
         Host host = new Host(
                 here::contains,
                 cards::contains,
+                Host.Network.ORDINARY,
                 hasNodeId,
                 "host",
                 Path.of("/nowhere/consul/data"),
