@@ -80,6 +80,7 @@ final class DirectoriesProcessIT extends WithScenario {
         Path elsewhere = Files.createDirectory(scenario.home().resolve("elsewhere"));
         Scenario.chown(elsewhere, 1234, 0);
         List<String> before = scenario.tree();
+        closeApi();
 
         Outcome outcome =
                 scenario.as(1234, 0).runs("agent " + flag.formatted(elsewhere)).exits(0);
@@ -92,6 +93,7 @@ final class DirectoriesProcessIT extends WithScenario {
     @NeedsRoot
     @DisplayName("a container that isn't root any more goes on with the data directory that it had as root")
     void goesOnWithoutRoot() {
+        closeApi();
         scenario.runs("agent").exits(0);
 
         assertEquals(
@@ -359,5 +361,10 @@ final class DirectoriesProcessIT extends WithScenario {
                         .filter(line -> line.contains("can't be read by uid 100, so Consul won't start"))
                         .map(line -> line.replaceFirst(".*/consul/config/(\\S+) .*", "$1"))
                         .toList());
+    }
+
+    /// The tests run in this machine's network, where an open API is worth a warning.
+    private void closeApi() {
+        scenario.with("CONSUL_CLIENT", "127.0.0.1");
     }
 }
