@@ -63,7 +63,10 @@ final class CheckHandoverConsulIT extends WithSnapshots {
                     "DeregisterCriticalServiceAfter": "30m"
                     """.formatted(
                             first.spec().address(), application.getAddress().getPort()));
-            Eventually.until(first::logTail, () -> statuses(first).equals(Map.of("web", "passing")));
+            // If the catalog still had the check as critical, Consul would put off the sync of the new output.
+            Eventually.until(
+                    first::logTail,
+                    () -> first.get("/v1/health/state/passing").orElse("").contains("service:web"));
 
             LocalAgent standby = takeOver(first);
 

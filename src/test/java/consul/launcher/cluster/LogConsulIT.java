@@ -67,7 +67,8 @@ final class LogConsulIT {
         Path file = Files.writeString(directory.resolve("log.hcl"), "log_json = true");
 
         LocalAgent agent = cluster.start(server, Map.of("CONSUL_LAUNCHER_MODE", "exec"), "-config-file=" + file);
-        Eventually.until("an answer", agent::answers);
+        // Consul loses a signal that comes between the opening of its API and the end of its start.
+        agent.awaitLog("Synced node info");
         agent.stop();
 
         assertOnlyJson(agent);
