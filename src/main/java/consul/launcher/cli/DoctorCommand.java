@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.doctor.AgentExam;
 import consul.launcher.cli.doctor.DataExam;
 import consul.launcher.cli.doctor.DoctorReport;
@@ -16,7 +17,7 @@ import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.AgentLocator;
-import consul.launcher.start.context.AwsSigns;
+import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
@@ -24,6 +25,7 @@ import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
+import consul.launcher.start.plan.PassedServers;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
 import java.nio.file.Path;
@@ -55,9 +57,8 @@ final class DoctorCommand {
         List<List<String>> running = AgentLocator.running(context);
         List<String> arguments = agentArguments(words, running);
 
-        Identity identity = new MetadataExam(context.settings().metadata(), context.metadata(), report)
-                .run(() -> awsSigns(arguments));
-        LaunchPlanResult planned = plan(arguments, identity);
+        Identity identity = new MetadataExam(context.settings().metadata(), identityRule(arguments), report).run();
+        LaunchPlanResult planned = plan(arguments, identity, Optional.empty());
         Settings settings = context.settings().with(planned.discovery().implied());
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
@@ -102,16 +103,24 @@ final class DoctorCommand {
     }
 
     /// Plans the launch without asking the metadata service again.
-    private LaunchPlanResult plan(List<String> arguments, Identity identity) {
+    private LaunchPlanResult plan(List<String> arguments, Identity identity, Optional<PassedServers> servers) {
         List<String> command = new ArrayList<>(arguments);
         command.addFirst("agent");
         IdentityLookup known = (_, _) -> new IdentityLookup.Found(identity);
-        return new LaunchPlanner(context, known, Optional.empty()).plan(command);
+        return new LaunchPlanner(context, known, servers).plan(command);
     }
 
-    private AwsSigns awsSigns(List<String> arguments) {
-        LaunchPlanResult planned = plan(arguments, Identity.unknown());
-        return new AwsSigns(context, planned.discovery(), planned.dataDirectory());
+    /// A plan without metadata and without a search shows what the rule needs to know of the agent.
+    private IdentityRule identityRule(List<String> arguments) {
+        LaunchPlanResult planned = plan(arguments, Identity.unknown(), Optional.of(PassedServers.NONE));
+        List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
+        return new IdentityRule(
+                context,
+                context.metadata(),
+                planned.role(),
+                ExplicitSettings.of(completed),
+                planned.discovery(),
+                planned.dataDirectory());
     }
 
     private void checkData(LaunchPlanResult planned, Identity identity, List<List<String>> running) {

@@ -34,7 +34,7 @@ final class CommandLine {
 
     InstantSource clock = InstantSource.system();
     CommandRunner.Result help = new CommandRunner.Result(0, "");
-    IdentityLookup identity = (_, _) -> new IdentityLookup.NotFound(List.of(), List.of());
+    IdentityLookup identity = (_, _) -> new IdentityLookup.NotFound(List.of(), List.of(), false);
 
     /// @param home with `proc` and `etc`
     /// @param typed on stdin

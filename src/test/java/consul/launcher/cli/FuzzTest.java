@@ -184,7 +184,7 @@ final class FuzzTest {
         boolean found = random.nextInt(20) != 0;
         line.identity = (_, wanted) -> found || wanted.isEmpty()
                 ? new IdentityLookup.Found(identity)
-                : new IdentityLookup.NotFound(List.of("tried it"), List.of("do this"));
+                : new IdentityLookup.NotFound(List.of("tried it"), List.of("do this"), false);
         return line;
     }
 

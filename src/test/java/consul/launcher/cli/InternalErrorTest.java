@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import consul.launcher.host.metadata.IdentityLookup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +18,12 @@ final class InternalErrorTest {
 
     @TempDir
     private Path home;
+
+    @BeforeEach
+    void haveAProcess() throws IOException {
+        Path self = Files.createDirectories(home.resolve("proc/self"));
+        Files.writeString(self.resolve("status"), Files.readString(Path.of("/proc/self/status")));
+    }
 
     @Test
     void namesTheLaunchersOwnLinesBelowThoseOfTheJdk() {

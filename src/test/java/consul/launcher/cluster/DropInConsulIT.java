@@ -20,7 +20,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DropInConsulIT {
     /// Consul needs a private address to choose, and the build machine may be an EC2 instance.
     private static final String LAPTOP = "ip link add eth0 type veth peer name far0 && ip link set far0 up"
-            + " && ip addr add 10.0.0.5/24 dev eth0 && ip link set eth0 up && mount -t tmpfs none /sys";
+            + " && ip addr add " + DropInSetup.OWN_ADDRESS + "/24 dev eth0 && ip link set eth0 up"
+            + " && mount -t tmpfs none /sys";
+
+    private static final String ON_INSTANCE = " && mkdir -p /sys/class/dmi/id"
+            + " && echo Amazon EC2 >/sys/class/dmi/id/sys_vendor && ip route add local 169.254.169.254 dev lo";
 
     @TempDir
     static Path names;
@@ -37,24 +41,35 @@ final class DropInConsulIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '\t', quoteCharacter = '`', textBlock = """
-            LAPTOP  | NONE      | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1
-            LAPTOP  | NONE      | SILENT  | 3 | NOTHING      | agent -server -bootstrap-expect=3 -node="$NAME" $JOIN_ADDRESSES
-            DOCKER  | V1        | DENIED  | 1 | NO_VOLUME    | agent -server -bootstrap
-            DOCKER  | HOP_LIMIT | DENIED  | 3 | JOIN_BY_HAND | agent -server -bootstrap-expect=3
-            BRIDGE  | HOP_LIMIT | ALLOWED | 3 | NOTHING      | agent -server -bootstrap-expect=3 -retry-join "$BY_TAG"
-            BRIDGE  | HOP_LIMIT | ALLOWED | 1 | NOTHING      | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG" -node="$NAME" -advertise="$ADDRESS"
-            BRIDGE  | V2        | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
-            HOST    | V2        | DENIED  | 1 | NOTHING      | BOOTSTRAP_EXPECT=1 TAG_KEY=Role TAG_VALUE=consul agent -server
-            HOST    | V2        | ALLOWED | 1 | NO_VOLUME    | BOOTSTRAP_EXPECT=1 TAG_KEY=Role TAG_VALUE=consul CONSUL_SERVER=true agent
-            HOST    | V1        | DENIED  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server $JOIN_ADDRESSES
-            HOST    | V2        | ALLOWED | 3 | CLIENT       | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
-            HOST    | V2        | ALLOWED | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=team TAG_VALUE=consul agent -server -retry-join "$BY_TAG"
-            HOST    | V1        | ALLOWED | 1 | NO_AGENT     | CONSUL_LAUNCHER_MODE=exec agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
-            AWSVPC  | HOP_LIMIT | SILENT  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 CONSUL_RETRY_JOIN="$ADDRESSES" agent -server
-            FARGATE | NONE      | DENIED  | 1 | NO_VOLUME    | BOOTSTRAP_EXPECT=1 CONSUL_SERVER=true agent
+            LAPTOP      | NONE         | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1
+            LAPTOP      | NONE         | SILENT  | 3 | NOTHING      | agent -server -bootstrap-expect=3 -node="$NAME" $JOIN_ADDRESSES
+            DATA_CENTER | NONE         | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1
+            CI_RUNNER   | V2_HOP_LIMIT | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1
+            POD         | V2_HOP_LIMIT | DENIED  | 1 | NOTHING      | agent -server -bootstrap-expect=1
+            POD         | V2           | DENIED  | 3 | NOTHING      | agent -server -bootstrap-expect=3 -advertise="$ADDRESS" $JOIN_ADDRESSES
+            DOCKER      | V1           | DENIED  | 1 | NO_VOLUME    | agent -server -bootstrap
+            DOCKER      | HOP_LIMIT    | DENIED  | 3 | JOIN_BY_HAND | agent -server -bootstrap-expect=3
+            BRIDGE      | HOP_LIMIT    | ALLOWED | 3 | NOTHING      | agent -server -bootstrap-expect=3 -retry-join "$BY_TAG"
+            BRIDGE      | HOP_LIMIT    | ALLOWED | 1 | NOTHING      | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG" -node="$NAME" -advertise="$ADDRESS"
+            BRIDGE      | V2           | SILENT  | 1 | NOTHING      | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
+            HOST        | V2           | DENIED  | 1 | NOTHING      | BOOTSTRAP_EXPECT=1 TAG_KEY=Role TAG_VALUE=consul agent -server
+            HOST        | V2           | ALLOWED | 1 | NO_VOLUME    | BOOTSTRAP_EXPECT=1 TAG_KEY=Role TAG_VALUE=consul CONSUL_SERVER=true agent
+            HOST        | V1           | DENIED  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server $JOIN_ADDRESSES
+            HOST        | V2           | ALLOWED | 3 | CLIENT       | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
+            HOST        | V2           | ALLOWED | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=team TAG_VALUE=consul agent -server -retry-join "$BY_TAG"
+            HOST        | V1           | ALLOWED | 1 | NO_AGENT     | CONSUL_LAUNCHER_MODE=exec agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
+            AWSVPC      | HOP_LIMIT    | SILENT  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 CONSUL_RETRY_JOIN="$ADDRESSES" agent -server
+            AWSVPC      | V2           | DENIED  | 3 | ONE_INSTANCE | agent -server -bootstrap-expect=3 $JOIN_ADDRESSES
+            AWSVPC      | NONE         | DENIED  | 1 | NO_VOLUME    | agent -server -bootstrap-expect=1
+            FARGATE     | NONE         | DENIED  | 1 | NO_VOLUME    | BOOTSTRAP_EXPECT=1 CONSUL_SERVER=true agent
             """)
     void takesAWrite(String row) {
-        String machine = row.startsWith("LAPTOP") ? LAPTOP : resolveNames;
+        String machine = switch (DropInSetup.Place.valueOf(row.substring(0, row.indexOf(' ')))) {
+            case LAPTOP -> LAPTOP;
+            case DATA_CENTER -> LAPTOP + " && mkdir -p /sys/class/net/eth0/device";
+            case CI_RUNNER, POD -> LAPTOP + ON_INSTANCE;
+            case DOCKER, HOST, BRIDGE, AWSVPC, FARGATE -> resolveNames;
+        };
 
         List<String> printed = OwnNetwork.run(machine, DropInSetup.class, row, names, directory);
 
@@ -64,11 +79,11 @@ final class DropInConsulIT {
     @Tag("nightly")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '\t', quoteCharacter = '`', textBlock = """
-            HOST    | V2        | ALLOWED | 3 | NO_AGENT     | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
-            HOST    | V2        | ALLOWED | 3 | TLS_CLIENT   | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
-            BRIDGE  | V1        | ALLOWED | 1 | NO_AGENT     | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
-            BRIDGE  | V2        | ALLOWED | 3 | NO_VOLUME    | agent -server -bootstrap-expect=3 -retry-join "$BY_TAG"
-            DOCKER  | V2        | SILENT  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server $JOIN_ADDRESSES
+            HOST        | V2           | ALLOWED | 3 | NO_AGENT     | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
+            HOST        | V2           | ALLOWED | 3 | TLS_CLIENT   | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server
+            BRIDGE      | V1           | ALLOWED | 1 | NO_AGENT     | agent -server -bootstrap-expect=1 -retry-join "$BY_TAG"
+            BRIDGE      | V2           | ALLOWED | 3 | NO_VOLUME    | agent -server -bootstrap-expect=3 -retry-join "$BY_TAG"
+            DOCKER      | V2           | SILENT  | 3 | NOTHING      | BOOTSTRAP_EXPECT=3 TAG_KEY=Role TAG_VALUE=consul agent -server $JOIN_ADDRESSES
             """)
     void takesAWriteAfterABoundedWait(String row) {
         takesAWrite(row);

@@ -1,12 +1,17 @@
 package consul.launcher.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.mockec2.Ec2Mock;
+import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Unchecked;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -24,19 +29,33 @@ import java.util.UUID;
 record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, Circumstance circumstance, String line) {
     static final String VALUE = "written";
 
+    /// The address of a machine that Consul chooses by itself.
+    static final String OWN_ADDRESS = "10.0.0.5";
+
     /// Takes the test kit's settings away, so that only the row's own are left.
     private static final String ENTRYPOINT = """
             #!/usr/bin/env bash
             unset CONSUL_LOCAL_CONFIG CONSUL_RETRY_JOIN CONSUL_SERVER BOOTSTRAP_EXPECT $UNSET
-            agent() { exec "$LAUNCHER" run agent "$@"; }
+            agent() { exec unshare --uts sh -c 'hostname "$NAME" && exec "$@"' - "$LAUNCHER" run agent "$@"; }
             BY_TAG='provider=aws region=eu-central-1 tag_key=Role tag_value=consul'
             ADDRESSES='127.0.0.1 127.0.0.2 127.0.0.3'
             JOIN_ADDRESSES=$(printf ' -retry-join=%s' $ADDRESSES)
             """;
 
-    /// `DOCKER` is an EC2 instance without ECS. The last four are ECS tasks.
+    /// The namespace delivers that address to itself.
+    private static final Options AT_EC2S_OWN_ADDRESS = new Options(
+            Optional.of("0.0.0.0"), 80, Optional.empty(), List.of(), List.of(), List.of(), Optional.empty(), 0);
+
+    /// The last four are ECS tasks.
     enum Place {
         LAPTOP,
+        /// The network of a host outside AWS.
+        DATA_CENTER,
+        /// A container on an EC2 instance, which only the DMI data shows.
+        CI_RUNNER,
+        /// All pods run on one instance, whose address they don't have.
+        POD,
+        /// An EC2 instance without ECS.
         DOCKER,
         HOST,
         BRIDGE,
@@ -49,7 +68,9 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
         V1("v1"),
         V2("v2"),
         /// Both versions are allowed, but the session token never arrives.
-        HOP_LIMIT("both");
+        HOP_LIMIT("both"),
+        /// The session token is required, and never arrives.
+        V2_HOP_LIMIT("v2");
 
         private final String ofMock;
 
@@ -70,6 +91,8 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
         JOIN_BY_HAND,
         /// A server's task is replaced, and loses its data directory.
         NO_VOLUME,
+        /// All servers' tasks run on one instance.
+        ONE_INSTANCE,
         NO_AGENT,
         CLIENT,
         TLS_CLIENT
@@ -88,7 +111,8 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
                 Circumstance.valueOf(cells[4]),
                 cells[5]);
         var names = new Ec2Names(Path.of(args[1]));
-        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(Path.of(args[2]), List.of(), names.mock())) {
+        Options mock = setup.asksEc2sOwnAddress() ? AT_EC2S_OWN_ADDRESS : names.mock();
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(Path.of(args[2]), List.of(), mock)) {
             System.out.println(setup.play(cluster, setup.variables(cluster, names)));
         }
     }
@@ -99,7 +123,7 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
             start(cluster, number, variables, line);
         }
         switch (circumstance) {
-            case NOTHING, NO_AGENT -> {}
+            case NOTHING, ONE_INSTANCE, NO_AGENT -> {}
             case JOIN_BY_HAND -> cluster.agents().forEach(server -> put(server, "/v1/agent/join/127.0.0.1"));
             case NO_VOLUME -> {
                 LocalAgent old = cluster.agents().getLast();
@@ -116,6 +140,9 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
         cluster.running().forEach(agent -> put(agent, "/v1/kv/key"));
         LocalAgent last = cluster.agents().getLast();
         last.awaitPeers(servers);
+        if (place == Place.DATA_CENTER) {
+            assertThrows(ConnectException.class, () -> new Socket(InetAddress.ofLiteral(OWN_ADDRESS), 8500).close());
+        }
         return LocalCluster.value(last::logTail, () -> last.get("/v1/kv/key?raw"));
     }
 
@@ -126,7 +153,13 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
 
     private Map<String, String> variables(LocalCluster cluster, Ec2Names names) {
         Map<String, String> variables = new TreeMap<>();
-        if (place == Place.LAPTOP) {
+        if (metadata == Metadata.HOP_LIMIT || metadata == Metadata.V2_HOP_LIMIT) {
+            variables.put("AWS_METADATA_SERVICE_TIMEOUT", "4");
+        }
+        if (place == Place.POD) {
+            variables.put("KUBERNETES_SERVICE_HOST", "10.100.0.1");
+        }
+        if (hasNoVariableOfAws()) {
             return variables;
         }
         // In this namespace the API's real names lead to the mock.
@@ -134,9 +167,6 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
         variables.put("SSL_CERT_FILE", names.certificate());
         variables.put("AWS_CA_BUNDLE", names.certificate());
         variables.put("AWS_CONTAINER_CREDENTIALS_FULL_URI", cluster.apiEndpoint() + "/ecs/credentials");
-        if (metadata == Metadata.HOP_LIMIT) {
-            variables.put("AWS_METADATA_SERVICE_TIMEOUT", "4");
-        }
         if (circumstance == Circumstance.TLS_CLIENT) {
             variables.putAll(ClusterSecrets.certificates(cluster));
         }
@@ -154,7 +184,10 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
                     "launch",
                     "id=%s,address=%s,imds=%s,%s".formatted(spec.id(), spec.address(), metadata.ofMock, tags));
         }
-        if (metadata == Metadata.HOP_LIMIT) {
+        if (asksEc2sOwnAddress() || circumstance == Circumstance.ONE_INSTANCE) {
+            shareOneInstance(mock);
+        }
+        if (metadata == Metadata.HOP_LIMIT || metadata == Metadata.V2_HOP_LIMIT) {
             mock.command("fault", "api=token,hang=true,times=-1");
         }
         switch (ec2) {
@@ -162,6 +195,22 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
             case DENIED -> mock.command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
             case SILENT -> mock.command("fault", "api=ec2,hang=true,times=-1");
         }
+    }
+
+    /// The mock then gives all agents the metadata of one other instance.
+    private void shareOneInstance(Ec2Mock mock) {
+        for (int number = 1; number <= servers; number++) {
+            mock.command("terminate", "id=" + instance(number).id());
+        }
+        mock.command("launch", "id=i-0d100000000000099,address=10.0.9.9,caller=*,imds=" + metadata.ofMock);
+    }
+
+    private boolean asksEc2sOwnAddress() {
+        return place == Place.CI_RUNNER || place == Place.POD;
+    }
+
+    private boolean hasNoVariableOfAws() {
+        return EnumSet.range(Place.LAPTOP, Place.POD).contains(place);
     }
 
     private LocalAgent.Spec instance(int number) {
@@ -190,14 +239,14 @@ record DropInSetup(Place place, Metadata metadata, Ec2Access ec2, int servers, C
     }
 
     private String unset() {
-        String endpoint = place == Place.LAPTOP ? "AWS_EC2_METADATA_SERVICE_ENDPOINT " : "";
+        String endpoint = hasNoVariableOfAws() ? "AWS_EC2_METADATA_SERVICE_ENDPOINT " : "";
         boolean isAlone = servers == 1 && circumstance != Circumstance.NO_AGENT;
         return isAlone ? endpoint + "CONSUL_BIND CONSUL_CLIENT" : endpoint;
     }
 
     private Optional<String> task(String address) {
         return switch (place) {
-            case LAPTOP, DOCKER -> Optional.empty();
+            case LAPTOP, DATA_CENTER, CI_RUNNER, POD, DOCKER -> Optional.empty();
             case HOST -> Optional.of("network=host");
             case BRIDGE -> Optional.of("network=bridge,address=172.17.0.2");
             case AWSVPC -> Optional.of("network=awsvpc,address=" + address);

@@ -103,9 +103,8 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
     private boolean isWanted(IdentityField field) {
         return switch (field) {
             case NODE_NAME -> isSurelyUnset(ConsulOption.NODE);
-            // Each task on an instance may have its own client. A server is named after its instance, because recovery
-            // needs that id.
-            case TASK_NAME -> isClient() && isSurelyUnset(ConsulOption.NODE);
+            // Whose name the agent gets is decided by IdentityRule.
+            case TASK_NAME -> false;
             case ADDRESS -> isSurelyUnset(ConsulOption.ADVERTISE);
             case REGION -> joinsByTag() && variables.region().isEmpty();
             case NODE_META -> explicit.isComplete();

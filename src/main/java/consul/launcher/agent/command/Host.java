@@ -30,8 +30,8 @@ public record Host(
     public enum Network {
         /// Metadata or the advertise address shows whose network it is, or it is the container's own.
         ORDINARY,
-        /// The network of a host that shows no sign of AWS. No security group may stand before it.
-        HOST_OUTSIDE_AWS,
+        /// The network of a host that gives no metadata. It may have no security group.
+        UNKNOWN_HOST,
         /// The network of a host, and `CONSUL_METADATA` is `none`.
         HOST_WITHOUT_METADATA
     }

@@ -36,8 +36,7 @@ final class KeptIdentity {
         this.givenName = explicit.find(ConsulOption.NODE);
     }
 
-    /// The name that a server keeps; empty if it has no raft data, the user sets a name, or the stored name can't be
-    /// read.
+    /// The name that a server keeps; empty if it has no raft data, or the user sets a name.
     Optional<Sourced<String>> ofServer(String hostName) {
         if (!stored.hasRaftData()) {
             return Optional.empty();
@@ -50,7 +49,11 @@ final class KeptIdentity {
                 }
                 checkGivenName(known, givenName.get(), hostName);
             }
-            case StoredNode.Unknown unknown -> warnOfUnknownName(unknown, hostName);
+            case StoredNode.Unknown unknown -> {
+                if (givenName.isEmpty()) {
+                    return guessName(unknown, hostName);
+                }
+            }
         }
         return Optional.empty();
     }
@@ -79,16 +82,17 @@ final class KeptIdentity {
         }
     }
 
-    private void warnOfUnknownName(StoredNode.Unknown unknown, String hostName) {
-        if (givenName.isPresent()) {
-            return;
-        }
+    /// The instance's id is the best guess, also in awsvpc mode: the data can't have the id of this new task.
+    private Optional<Sourced<String>> guessName(StoredNode.Unknown unknown, String hostName) {
+        Optional<Sourced<String>> guess =
+                Optional.ofNullable(identity.nodeMeta().get("instance-id")).or(identity::nodeName);
         String finding = unknown.candidates().isEmpty()
                 ? "its node name can't be read from serf/local.snapshot or raft/"
                 : "its node name may be " + String.join(" or ", unknown.candidates());
-        String name = identity.nodeName().map(Sourced::value).orElse(hostName);
+        String name = guess.map(Sourced::value).orElse(hostName);
         diagnostics.warn("this server has raft data in " + stored.directory() + ", but " + finding + ". It starts as "
                 + name + ", and " + RENAME_RISK + ": if 'consul members' showed another name for it, give -node=NAME");
+        return guess;
     }
 
     private void checkDatacenter() {

@@ -113,8 +113,9 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
     /// With host networking, 0.0.0.0 opens the API at all of the host's addresses. Only a server on AWS needs that,
     /// since the other servers' launchers ask it.
     private Optional<String> networkReasonForLoopback() {
-        if (host.network() == Host.Network.HOST_OUTSIDE_AWS) {
-            return Optional.of("with host networking outside AWS the API stays on 127.0.0.1; CONSUL_CLIENT opens it");
+        if (host.network() == Host.Network.UNKNOWN_HOST) {
+            return Optional.of(
+                    "with host networking and no metadata the API stays on 127.0.0.1; CONSUL_CLIENT opens it");
         }
         if (agent.isClient() && usesHostNetwork()) {
             return Optional.of("with host networking a client's API stays on 127.0.0.1");

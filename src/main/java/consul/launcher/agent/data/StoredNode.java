@@ -97,11 +97,17 @@ public final class StoredNode {
         return SerfSnapshot.read(lanFile).latestOf(names).map(name -> new Known(name, lanFile));
     }
 
-    /// Whether the node's name may have been an EC2 instance's id. A laptop that has joined a cluster on AWS is told
-    /// apart by its host name among the members.
-    public boolean mayBeNamedAfterInstance(String hostName) {
-        Set<String> members = SerfSnapshot.read(lanFile).names();
-        return !members.contains(hostName) && members.stream().anyMatch(InstanceId::isOne);
+    /// Whether the node's name may have been an EC2 instance's id. Other members may have such names too, so the
+    /// answer is no if the node was a member under `otherName`, or if it created the file under another name.
+    public boolean mayBeNamedAfterInstance(String otherName) {
+        SerfSnapshot lan = SerfSnapshot.read(lanFile);
+        Set<String> possibleNames = lan.creator().map(Set::of).orElse(lan.names());
+        return !lan.names().contains(otherName) && possibleNames.stream().anyMatch(InstanceId::isOne);
+    }
+
+    /// Whether the member with this name had this address when the agent last ran.
+    public boolean wasAt(String name, InetAddress address) {
+        return SerfSnapshot.read(lanFile).namesAt(Set.of(address)).contains(name);
     }
 
     /// The addresses of members that were alive when the agent last ran, which may include its own.

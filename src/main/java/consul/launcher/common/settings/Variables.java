@@ -384,6 +384,11 @@ public final class Variables {
             .meaning("ECS sets it. It tells the launcher of [a server on Fargate](guide.md#servers-on-fargate)")
             .addTo(ALL);
 
+    public static final Variable<String> KUBERNETES_SERVICE_HOST = declare(
+                    "KUBERNETES_SERVICE_HOST", ValueTypes.TEXT, Part.METADATA)
+            .meaning("Kubernetes sets it. It tells the launcher of [a pod](guide.md#name-and-address)")
+            .addTo(ALL);
+
     // ---- Recovery of the quorum
 
     public static final Variable<RecoveryMode> CONSUL_QUORUM_RECOVERY = declare(

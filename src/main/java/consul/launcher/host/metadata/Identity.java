@@ -50,6 +50,14 @@ public record Identity(
         return new Identity(nodeName, address, region, more, networkMode);
     }
 
+    public Identity withAddress(Optional<Sourced<String>> other) {
+        return new Identity(nodeName, other, region, nodeMeta, networkMode);
+    }
+
+    public Identity onlyRegion() {
+        return new Identity(Optional.empty(), Optional.empty(), region, Map.of(), NetworkMode.UNKNOWN);
+    }
+
     /// Nothing known: `CONSUL_METADATA=none`, or nothing was wanted.
     public static Identity unknown() {
         return new Identity(Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), NetworkMode.UNKNOWN);

@@ -8,9 +8,20 @@ final class IdentityException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final transient List<String> remedies;
+    private final boolean isClosed;
 
     IdentityException(List<String> remedies) {
+        this(remedies, false);
+    }
+
+    IdentityException(List<String> remedies, boolean isClosed) {
         this.remedies = List.copyOf(remedies);
+        this.isClosed = isClosed;
+    }
+
+    /// See [IdentityLookup.NotFound#isClosed].
+    boolean isClosed() {
+        return isClosed;
     }
 
     /// What to do, most likely cause first.

@@ -36,7 +36,7 @@ public final class IdentityResolver {
             new IdentityResolver(settings, client, draft).fillDraft();
             return new Found(draft.toIdentity());
         } catch (IdentityException e) {
-            return new NotFound(client.attempts(), e.remedies());
+            return new NotFound(client.attempts(), e.remedies(), e.isClosed());
         }
     }
 

@@ -44,7 +44,7 @@ final class InstanceIdentityReader {
     void read() throws IdentityException {
         if (settings.ec2Disabled()) {
             client.note("EC2 metadata not asked: " + Variables.AWS_EC2_METADATA_DISABLED + "=true");
-            throw new IdentityException(draft.troubleshooting(settings).ec2Disabled());
+            throw new IdentityException(draft.troubleshooting(settings).ec2Disabled(), /* isClosed= */ true);
         }
         boolean ipv6Only = false;
         if (draft.missing().size() > 1 || draft.wants(IdentityField.NODE_META)) {
@@ -143,6 +143,6 @@ final class InstanceIdentityReader {
     }
 
     private IdentityException failed(MetadataResponse response) {
-        return new IdentityException(draft.troubleshooting(settings).ec2(response));
+        return new IdentityException(draft.troubleshooting(settings).ec2(response), client.isClosed(response));
     }
 }

@@ -59,6 +59,9 @@ final class MetadataClient {
     /// The headers for reads from EC2, which IMDSv1 doesn't have; empty before the first read.
     private Optional<Map<String, String>> session = Optional.empty();
 
+    /// Whether EC2 has refused a read without a session token.
+    private boolean requiresToken;
+
     MetadataClient(MetadataSettings settings, Sleeper sleeper) {
         this.settings = settings;
         this.sleeper = sleeper;
@@ -139,6 +142,14 @@ final class MetadataClient {
         return session.filter(Map::isEmpty).isPresent();
     }
 
+    /// Whether the service has answered that it is closed to this container. It answers 403 if it is turned off. If the
+    /// hop limit drops the session token, it answers 401 to a read without one.
+    ///
+    /// @param last the response that ended the lookup
+    boolean isClosed(MetadataResponse last) {
+        return last.status() == 403 || (requiresToken && last.isToken() && last.isSilent());
+    }
+
     private MetadataResponse readEc2(String path) {
         if (session.isPresent()) {
             return exchange(get(path, session.get()), MAX_BYTES);
@@ -150,7 +161,8 @@ final class MetadataClient {
             // An instance's hop limit drops only the token.
             Request plain = get(path, Map.of());
             MetadataResponse response = send(plain, MAX_BYTES);
-            if (!response.isUnanswered() && response.status() != 401) {
+            requiresToken = response.status() == 401;
+            if (!response.isUnanswered() && !requiresToken) {
                 session = Optional.of(Map.of());
                 return retry(plain, response, MAX_BYTES);
             }

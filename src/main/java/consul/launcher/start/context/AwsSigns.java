@@ -1,8 +1,6 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.command.Discovery;
-import consul.launcher.agent.data.LauncherFiles;
-import consul.launcher.agent.data.StoredNode;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -11,28 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
-/// The signs that an agent runs on AWS, apart from an answer of the metadata service. With any of them the agent
-/// doesn't start without that answer, so an outage of the service never changes its name or address.
-///
-/// @param data the agent's data directory
-public record AwsSigns(LauncherContext context, Discovery discovery, Path data) {
-    /// For messages.
-    public static final String NONE = "there is no sign of AWS, and no metadata service answers";
+/// The signs that an agent runs on AWS, apart from its data and from an answer of the metadata service.
+record AwsSigns(LauncherContext context, Discovery discovery) {
 
     /// The DMI data that names Amazon, on Nitro and on Xen.
     /// <https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/identify_ec2_instances.html>
     private static final List<String> DMI_FILES = List.of("sys_vendor", "bios_version");
 
-    public boolean exist() {
-        return areInSettings()
-                || discovery.searchesEc2()
-                || DMI_FILES.stream().anyMatch(this::namesAmazon)
-                || areInData();
-    }
-
-    private boolean areInSettings() {
+    boolean areInSettings() {
         Settings settings = context.settings();
         List<String> present = settings.environment()
                 .present(
@@ -44,7 +29,11 @@ public record AwsSigns(LauncherContext context, Discovery discovery, Path data) 
                         Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE);
         MetadataSettings.Mode mode = settings.metadata().mode();
         boolean namesService = mode == MetadataSettings.Mode.EC2 || mode == MetadataSettings.Mode.ECS;
-        return namesService || !present.isEmpty() || settings.hooks().impliesServerGroup();
+        return namesService || !present.isEmpty() || settings.hooks().impliesServerGroup() || discovery.searchesEc2();
+    }
+
+    boolean areInDmiData() {
+        return DMI_FILES.stream().anyMatch(this::namesAmazon);
     }
 
     private boolean namesAmazon(String name) {
@@ -54,10 +43,5 @@ public record AwsSigns(LauncherContext context, Discovery discovery, Path data) 
         } catch (IOException e) {
             return false;
         }
-    }
-
-    private boolean areInData() {
-        return Files.exists(data.resolve(LauncherFiles.OWNER))
-                || new StoredNode(data, Optional.empty()).mayBeNamedAfterInstance(context.hostName());
     }
 }

@@ -24,7 +24,7 @@ import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.host.process.AgentControl;
 import consul.launcher.host.process.Session;
-import consul.launcher.start.context.AwsSigns;
+import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.AgentWatch;
@@ -193,22 +193,22 @@ final class AgentWatchFactory {
     /// The identity including the instance id. If the launch needed nothing from EC2, the metadata service is first
     /// asked here.
     private Identity identity() {
-        Optional<IdentityLookup.Result> answer = role == AgentRole.DEV
-                ? Optional.empty()
-                : context.metadata().findInstanceOnce(settings.metadata(), plan.identity());
+        ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
+        var rule = new IdentityRule(context, context.metadata(), plan.role(), explicit, plan.discovery(), data);
+        Optional<IdentityRule.Choice> answer =
+                role == AgentRole.DEV ? Optional.empty() : rule.findInstanceOnce(plan.identity());
         if (answer.isEmpty()) {
             return plan.identity();
         }
         return switch (answer.get()) {
-            case IdentityLookup.Found(Identity found) -> {
+            case IdentityRule.FromMetadata(Identity found) -> {
                 found.instanceId()
                         .ifPresent(
                                 id -> log.info("this is EC2 instance " + id + ", by metadata asked after the start"));
                 yield found;
             }
-            case IdentityLookup.NotFound _
-            when !new AwsSigns(context, plan.discovery(), data).exist() -> plan.identity();
-            case IdentityLookup.NotFound none -> {
+            case IdentityRule.LeftToConsul _ -> plan.identity();
+            case IdentityRule.Unanswered(IdentityLookup.NotFound none) -> {
                 log.info("the EC2 instance is unknown, so its termination isn't noticed and a lost quorum isn't"
                         + " recovered: " + String.join("; ", none.attempts()) + "; on EC2, "
                         + String.join("; or ", none.remedies()));

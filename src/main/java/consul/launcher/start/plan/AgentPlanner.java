@@ -21,19 +21,22 @@ import consul.launcher.host.container.NetworkInterfaces;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupPlanner;
 import consul.launcher.host.metadata.Identity;
+import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.process.ExecCommand;
 import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.advice.DefinitionCheck;
 import consul.launcher.start.advice.FeatureCheck;
-import consul.launcher.start.context.AwsSigns;
+import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.protection.AgentSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Plans `agent …`, whose command line the launcher completes.
@@ -84,8 +87,8 @@ final class AgentPlanner {
         new RaftStoreCheck(agent, context.runner(), findings).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.
-        var signs = new AwsSigns(context, discovery, data);
-        Identity instance = new IdentityPlanner(cluster, metadata, findings).find(agent, signs);
+        var rule = new IdentityRule(context, metadata, agent.role(), agent.explicit(), discovery, data);
+        Identity instance = new IdentityPlanner(cluster, agent, rule, findings).find();
         if (findings.hasProblems()) {
             return findings.refuse(agent.role(), data, discovery);
         }
@@ -95,7 +98,7 @@ final class AgentPlanner {
         // The command line.
         PassedServers servers = knownServers.orElseGet(() -> searchServers(cluster, identity, discovery));
         servers.explain(diagnostics);
-        Host host = host(network(instance, signs), data, servers.addresses());
+        Host host = host(network(agent, instance, rule), data, servers.addresses());
         var builder = new AgentCommandBuilder(agent, identity, host, diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
         List<Flag> deferral = newServer.deferralOfBootstrap(identity);
@@ -155,7 +158,7 @@ final class AgentPlanner {
                 .serversToPass(discovery, diagnostics::warn, context.log());
     }
 
-    private Host.Network network(Identity instance, AwsSigns signs) {
+    private Host.Network network(AgentDefinition agent, Identity instance, IdentityRule rule) {
         if (instance.hasMetadata()
                 || !NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"))) {
             return Host.Network.ORDINARY;
@@ -163,7 +166,9 @@ final class AgentPlanner {
         if (settings.metadata().mode() == MetadataSettings.Mode.NONE) {
             return Host.Network.HOST_WITHOUT_METADATA;
         }
-        return signs.exist() ? Host.Network.ORDINARY : Host.Network.HOST_OUTSIDE_AWS;
+        boolean needsNoMetadata =
+                Collections.disjoint(agent.wanted(), Set.of(IdentityField.NODE_NAME, IdentityField.ADDRESS));
+        return needsNoMetadata && rule.hasSignOfAws() ? Host.Network.ORDINARY : Host.Network.UNKNOWN_HOST;
     }
 
     private Host host(Host.Network network, Path data, Sourced<List<String>> foundServers) {

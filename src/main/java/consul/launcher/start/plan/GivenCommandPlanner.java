@@ -20,6 +20,7 @@ import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.advice.FeatureCheck;
+import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.protection.AgentSetup;
 import java.nio.file.Path;
@@ -75,7 +76,8 @@ final class GivenCommandPlanner {
         var newServer = new NewServer(agent, cluster, data);
         Identity identity = Identity.unknown();
         if (newServer.isSupervisedServer() && cluster.agent().tag().isPresent()) {
-            Identity instance = new IdentityPlanner(cluster, metadata, findings).withInstanceId(agent, identity);
+            var rule = new IdentityRule(context, metadata, agent.role(), agent.explicit(), discovery, data);
+            Identity instance = new IdentityPlanner(cluster, agent, rule, findings).withInstanceId(identity);
             identity = newServer.withEmptySince(instance, context.clock().instant());
         }
         List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());

@@ -8,32 +8,31 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
-import consul.launcher.start.context.AwsSigns;
+import consul.launcher.start.context.IdentityRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks the metadata service for what an agent's launch needs.
+/// Finds the identity for an agent's launch by the [IdentityRule], and tells the user what came of it.
 ///
 /// @param settings including the tag that the agent's own configuration implies
-record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings findings) {
+record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule rule, Findings findings) {
 
     /// The identity is unknown if the service doesn't answer, or if its settings are wrong.
-    Identity find(AgentDefinition agent, AwsSigns signs) {
+    Identity find() {
         if (!settings.problems(Part.METADATA).isEmpty()) {
             return Identity.unknown();
         }
         if (settings.metadata().mode() == MetadataSettings.Mode.NONE) {
-            noteConsulsDefaults(agent, "CONSUL_METADATA is none");
+            explainConsulsChoice("CONSUL_METADATA is none", Optional.empty());
         }
-        return switch (metadata.find(settings.metadata(), agent.wanted())) {
-            case IdentityLookup.Found(Identity found) -> withInstanceId(agent, found);
-            case IdentityLookup.NotFound _
-            when !signs.exist() -> {
-                noteConsulsDefaults(agent, AwsSigns.NONE);
-                yield Identity.unknown();
+        return switch (rule.choose(agent.wanted())) {
+            case IdentityRule.FromMetadata(Identity found) -> withInstanceId(found);
+            case IdentityRule.LeftToConsul left -> {
+                explainConsulsChoice(left.reason(), left.remedy());
+                yield left.identity();
             }
-            case IdentityLookup.NotFound failure -> {
+            case IdentityRule.Unanswered(IdentityLookup.NotFound failure) -> {
                 var problem = new Problem("can't find out who this instance is", String.join("; ", failure.remedies()));
                 findings.add(LaunchProblem.Kind.METADATA, List.of(problem));
                 findings.diagnostics().warnings().addAll(failure.attempts());
@@ -42,7 +41,7 @@ record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings find
         };
     }
 
-    private void noteConsulsDefaults(AgentDefinition agent, String why) {
+    private void explainConsulsChoice(String reason, Optional<String> remedy) {
         List<String> flags = new ArrayList<>();
         if (agent.wanted().contains(IdentityField.NODE_NAME)) {
             flags.add("-node");
@@ -50,22 +49,27 @@ record IdentityPlanner(Settings settings, IdentityLookup metadata, Findings find
         if (agent.wanted().contains(IdentityField.ADDRESS)) {
             flags.add("-advertise");
         }
-        if (!flags.isEmpty()) {
-            findings.diagnostics().note(String.join(" and ", flags) + " not taken from metadata: " + why);
+        if (flags.isEmpty()) {
+            return;
+        }
+        String text = String.join(" and ", flags) + " not taken from metadata: " + reason;
+        if (remedy.isPresent()) {
+            findings.diagnostics()
+                    .warn(text + ". If that is intended, set CONSUL_METADATA=none. Otherwise: " + remedy.get());
+        } else {
+            findings.diagnostics().note(text);
         }
     }
 
     /// A tagged server needs its instance's id even if its flags need nothing from EC2. The other servers know its
     /// instance by the node metadata `instance-id`. EC2 is asked once, and the start goes on without an answer.
-    Identity withInstanceId(AgentDefinition agent, Identity identity) {
+    Identity withInstanceId(Identity identity) {
         boolean isTaggedServer = agent.isServer() && settings.agent().tag().isPresent();
         if (!isTaggedServer || identity.nodeName().isPresent()) {
             return identity;
         }
-        Optional<IdentityLookup.Result> answer = metadata.findInstanceOnce(settings.metadata(), identity);
-        if (answer.orElse(null) instanceof IdentityLookup.Found(Identity found)) {
-            return new Identity(
-                    found.nodeName(), identity.address(), found.region(), found.nodeMeta(), found.networkMode());
+        if (rule.findInstanceOnce(identity).orElse(null) instanceof IdentityRule.FromMetadata(Identity found)) {
+            return found.withAddress(identity.address());
         }
         return identity;
     }

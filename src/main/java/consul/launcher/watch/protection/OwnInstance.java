@@ -12,7 +12,7 @@ import java.util.Optional;
 /// Decides from a server's identity whether it has the EC2 instance that some protections need.
 public record OwnInstance(Settings settings, Identity identity) {
 
-    /// Whether the server is an ECS task without an instance. Only such a server is named after its task.
+    /// Whether the server is an ECS task without an instance, or one to which its instance's metadata is closed.
     public boolean isFargate() {
         boolean isDeclared = settings.environment()
                 .value(Variables.AWS_EXECUTION_ENV)

@@ -122,15 +122,15 @@ class AgentCommandBuilderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            agent                                                | [NODE_NAME,TASK_NAME,ADDRESS,NODE_META,NETWORK_MODE]
+            agent                                                | [NODE_NAME,ADDRESS,NODE_META,NETWORK_MODE]
             agent -node x                                        | [ADDRESS,NODE_META,NETWORK_MODE]
-            agent -advertise x                                   | [NODE_NAME,TASK_NAME,NODE_META,NETWORK_MODE]
-            agent -client x                                      | [NODE_NAME,TASK_NAME,ADDRESS,NODE_META]
+            agent -advertise x                                   | [NODE_NAME,NODE_META,NETWORK_MODE]
+            agent -client x                                      | [NODE_NAME,ADDRESS,NODE_META]
             BOOTSTRAP_EXPECT=3 agent -server                     | [NODE_NAME,ADDRESS,NODE_META]
-            TAG_KEY=a TAG_VALUE=b agent -client x                | [NODE_NAME,TASK_NAME,ADDRESS,REGION,NODE_META]
-            TAG_KEY=a TAG_VALUE=b agent -client x -retry-join c  | [NODE_NAME,TASK_NAME,ADDRESS,NODE_META]
-            AWS_REGION=us-east-1 TAG_KEY=a TAG_VALUE=b agent -client x | [NODE_NAME,TASK_NAME,ADDRESS,NODE_META]
-            CONSUL_RETRY_JOIN=a agent -client x                  | [NODE_NAME,TASK_NAME,ADDRESS,NODE_META]
+            TAG_KEY=a TAG_VALUE=b agent -client x                | [NODE_NAME,ADDRESS,REGION,NODE_META]
+            TAG_KEY=a TAG_VALUE=b agent -client x -retry-join c  | [NODE_NAME,ADDRESS,NODE_META]
+            AWS_REGION=us-east-1 TAG_KEY=a TAG_VALUE=b agent -client x | [NODE_NAME,ADDRESS,NODE_META]
+            CONSUL_RETRY_JOIN=a agent -client x                  | [NODE_NAME,ADDRESS,NODE_META]
             agent -node x -advertise y                           | []
             TAG_KEY=a TAG_VALUE=b agent -node x -advertise y     | []
             CONSUL_BIND=-advertise=x CONSUL_CLIENT=-node=y agent | []

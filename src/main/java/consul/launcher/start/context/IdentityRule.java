@@ -1,0 +1,171 @@
+package consul.launcher.start.context;
+
+import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.config.ConsulOption;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.StoredNode;
+import consul.launcher.common.settings.MetadataSettings;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.text.IpAddress;
+import consul.launcher.common.variable.Sourced;
+import consul.launcher.host.container.NetworkInterfaces;
+import consul.launcher.host.metadata.Identity;
+import consul.launcher.host.metadata.IdentityField;
+import consul.launcher.host.metadata.IdentityLookup;
+import consul.launcher.host.metadata.TerminationNotices;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Decides whose name and address an agent gets: its EC2 instance's, its ECS task's, or those that Consul chooses. Only
+/// an agent that stands for its instance gets the instance's. The start, the supervising launcher and `doctor` all ask
+/// here. The manual has the same rule as a table, in guide.md under "Name and address".
+///
+/// @param explicit the agent's arguments and configuration
+/// @param data the agent's data directory
+public record IdentityRule(
+        LauncherContext context,
+        IdentityLookup metadata,
+        Optional<AgentRole> role,
+        ExplicitSettings explicit,
+        Discovery discovery,
+        Path data) {
+
+    private static final String IN_POD = "this pod doesn't have its node's address";
+
+    /// The result of the rule.
+    public sealed interface Choice {}
+
+    /// The identity has what was wanted, unless `CONSUL_METADATA` is `none`.
+    public record FromMetadata(Identity identity) implements Choice {}
+
+    /// Consul chooses name and address, as with the official script.
+    ///
+    /// @param identity has at most a region
+    /// @param remedy how the agent gets its instance's identity, if the user probably expects that
+    public record LeftToConsul(Identity identity, String reason, Optional<String> remedy) implements Choice {}
+
+    /// The agent stands for its instance, and the metadata service didn't answer. It must not start under another name.
+    public record Unanswered(IdentityLookup.NotFound failure) implements Choice {}
+
+    public Choice choose(Set<IdentityField> wanted) {
+        boolean wantsTaskName = wanted.contains(IdentityField.NODE_NAME) && prefersTaskName();
+        return ask(context.settings().metadata(), wantsTaskName ? with(wanted, IdentityField.TASK_NAME) : wanted);
+    }
+
+    /// For an agent whose flags need nothing from EC2: asks for its instance's id, with one attempt for each request,
+    /// since this may not be EC2. Empty if that id is known, or EC2 may not be asked.
+    public Optional<Choice> findInstanceOnce(Identity known) {
+        MetadataSettings settings = context.settings().metadata();
+        if (known.instanceId().isPresent() || !TerminationNotices.isPossible(settings)) {
+            return Optional.empty();
+        }
+        return Optional.of(ask(settings.tryingOnce(), Set.of(IdentityField.NODE_NAME, IdentityField.NODE_META)));
+    }
+
+    /// Whether anything but an answer of the metadata service shows that the agent runs on AWS.
+    public boolean hasSignOfAws() {
+        return signs().areInSettings() || signs().areInDmiData() || hasDataOfInstance();
+    }
+
+    /// Several tasks in awsvpc mode share an instance. Only a server with a tag or a hook is known by that instance.
+    private boolean prefersTaskName() {
+        Settings cluster = context.settings().with(discovery.implied());
+        boolean needsInstance =
+                cluster.agent().tag().isPresent() || cluster.hooks().areSet();
+        return !role.equals(Optional.of(AgentRole.SERVER)) || !needsInstance;
+    }
+
+    private Choice ask(MetadataSettings settings, Set<IdentityField> wanted) {
+        if (!wanted.isEmpty() && isPod(settings) && !hasDataOfInstance()) {
+            return askInPod(settings, wanted);
+        }
+        return switch (metadata.find(settings, wanted)) {
+            case IdentityLookup.Found(Identity found) -> new FromMetadata(found);
+            case IdentityLookup.NotFound failure -> withoutAnswer(failure);
+        };
+    }
+
+    private Choice withoutAnswer(IdentityLookup.NotFound failure) {
+        if (signs().areInSettings() || hasDataOfInstance()) {
+            return new Unanswered(failure);
+        }
+        if (!signs().areInDmiData()) {
+            String reason = "there is no sign of AWS, and no metadata service answers";
+            return new LeftToConsul(Identity.unknown(), reason, Optional.empty());
+        }
+        if (failure.isClosed()) {
+            String reason = "EC2's metadata service is closed to this container";
+            return new LeftToConsul(
+                    Identity.unknown(), reason, failure.remedies().stream().findFirst());
+        }
+        return new Unanswered(failure);
+    }
+
+    private boolean isPod(MetadataSettings settings) {
+        return context.settings().environment().has(Variables.KUBERNETES_SERVICE_HOST)
+                && settings.mode() == MetadataSettings.Mode.AUTO
+                && settings.ecsEndpoint().isEmpty();
+    }
+
+    /// A pod stands for its instance if it has the instance's address, as with `hostNetwork`. Other pods often get no
+    /// metadata, so they try each request once.
+    private Choice askInPod(MetadataSettings settings, Set<IdentityField> wanted) {
+        boolean hasHostNetwork = NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"));
+        MetadataSettings attempts = hasHostNetwork ? settings : settings.tryingOnce();
+        return switch (metadata.find(attempts, with(wanted, IdentityField.ADDRESS))) {
+            case IdentityLookup.Found(Identity found)
+            when !hasAddressOf(found) -> new LeftToConsul(found.onlyRegion(), IN_POD, Optional.empty());
+            case IdentityLookup.Found(Identity found) ->
+                new FromMetadata(wanted.contains(IdentityField.ADDRESS) ? found : found.withAddress(Optional.empty()));
+            case IdentityLookup.NotFound failure when hasHostNetwork && !failure.isClosed() -> withoutAnswer(failure);
+            case IdentityLookup.NotFound _ ->
+                new LeftToConsul(Identity.unknown(), "this pod gets no metadata", Optional.empty());
+        };
+    }
+
+    /// Whether the instance's address is on an interface here. A pod with host ports counts too: it is told to
+    /// advertise that address, or did so when it last ran.
+    private boolean hasAddressOf(Identity instance) {
+        String address = instance.address().map(Sourced::value).orElse("");
+        Optional<InetAddress> parsed = IpAddress.parse(address);
+        if (parsed.isEmpty()) {
+            return false;
+        }
+        return new NetworkInterfaces(context.runner()).has(address)
+                || explicit.value(ConsulOption.ADVERTISE)
+                        .flatMap(IpAddress::parse)
+                        .equals(parsed)
+                || stored().wasAt(nameWithoutMetadata(), parsed.get());
+    }
+
+    /// Whether the agent stood for an instance when it last ran.
+    private boolean hasDataOfInstance() {
+        return Files.exists(data.resolve(LauncherFiles.OWNER))
+                || stored().mayBeNamedAfterInstance(nameWithoutMetadata());
+    }
+
+    private String nameWithoutMetadata() {
+        return explicit.value(ConsulOption.NODE).filter(name -> !name.isEmpty()).orElseGet(context::hostName);
+    }
+
+    private StoredNode stored() {
+        return new StoredNode(data, Optional.empty());
+    }
+
+    private AwsSigns signs() {
+        return new AwsSigns(context, discovery);
+    }
+
+    private static Set<IdentityField> with(Set<IdentityField> fields, IdentityField more) {
+        Set<IdentityField> all = new HashSet<>(fields);
+        all.add(more);
+        return all;
+    }
+}
