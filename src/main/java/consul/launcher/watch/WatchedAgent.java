@@ -11,6 +11,7 @@ import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
 import consul.launcher.watch.status.StatusLine;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 ///
 /// @param features the features whose ACL rules are checked
 /// @param observations receives what the polls find out about the protections' prerequisites
+/// @param temporaryDirectory Consul's `TMPDIR`
 /// @param healthFile empty for an agent that health checks don't ask about
 /// @param notices EC2's termination notices; empty if this isn't an EC2 instance
 /// @param statusLine empty if no status line is logged
@@ -34,6 +36,7 @@ public record WatchedAgent(
         Consumer<Observation> observations,
         ConsulClient client,
         LauncherFiles files,
+        Path temporaryDirectory,
         Optional<HealthFile> healthFile,
         Optional<TerminationNotices> notices,
         Optional<StatusLine> statusLine,

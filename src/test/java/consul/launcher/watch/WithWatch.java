@@ -155,6 +155,7 @@ abstract class WithWatch {
                 _ -> {},
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
+                directory,
                 Optional.empty(),
                 Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                 Optional.empty(),

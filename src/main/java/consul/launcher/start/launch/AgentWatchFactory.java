@@ -102,6 +102,7 @@ final class AgentWatchFactory {
                 observations,
                 client,
                 files,
+                settings.environment().valueOrDefault(Variables.TMPDIR),
                 healthFile,
                 notices(identity),
                 protections.flatMap(tracker -> statusLine(client, files, tracker)),
