@@ -7,6 +7,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.SmallDisk;
 import consul.launcher.testkit.Unchecked;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +124,7 @@ final class AlarmDrill {
         try (SmallDisk disk = new SmallDisk(cluster, stopped)) {
             LocalAgent server = stage.restart(stopped);
             stage.awaitVoters(server, 3);
-            disk.fill();
+            disk.fill(40L << 20);
             await("disk");
             Stage.require(showStatus(server) == 1, "the status is a warning");
             String doctor = cluster.ask(server, "doctor", "agent").exits(1).stdout();

@@ -1,17 +1,12 @@
-package consul.launcher.drill;
+package consul.launcher.testkit;
 
-import consul.launcher.testkit.Command;
-import consul.launcher.testkit.LocalAgent;
-import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.Running;
-import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /// A small file system in the place of a stopped server's data directory, with its data. It is mounted in namespaces
 /// of its own, which need no root, and which each later launcher of that server enters.
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
 
     private static final String MOUNT = """
             set -e
@@ -22,17 +17,14 @@ final class SmallDisk implements AutoCloseable {
             exec sleep infinity
             """;
 
-    /// Of its 400 MB.
-    private static final long LEFT_FREE = 40L << 20;
-
     private final Running holder;
-    private final Path filler;
+    private final Path path;
 
-    SmallDisk(LocalCluster cluster, LocalAgent server) {
+    public SmallDisk(LocalCluster cluster, LocalAgent server) {
         holder = Command.of("unshare", "--map-root-user", "--mount", "sh", "-c", MOUNT, "-", server.data())
                 .start();
         LocalCluster.until(holder::toString, () -> holder.stdoutSoFar().contains("mounted"));
-        filler = Path.of("/proc/" + holder.pid() + "/root" + server.data(), "filler");
+        path = Path.of("/proc/" + holder.pid() + "/root" + server.data());
         Path launcher = cluster.share("small-disk").resolve("consul-launcher");
         String script = "#!/bin/sh\nexec nsenter --target %d --user --mount --preserve-credentials '%s' \"$@\"\n"
                 .formatted(holder.pid(), cluster.launcher());
@@ -41,13 +33,24 @@ final class SmallDisk implements AutoCloseable {
         cluster.useLauncher(server.spec(), launcher);
     }
 
-    void fill() {
-        long free = filler.resolveSibling("").toFile().getUsableSpace();
-        Command.of("fallocate", "--length", free - LEFT_FREE, filler).run().exits(0);
+    /// The data directory as this process reaches it.
+    public Path path() {
+        return path;
     }
 
-    void free() {
-        Unchecked.delete(filler);
+    public long freeBytes() {
+        return path.toFile().getUsableSpace();
+    }
+
+    /// Leaves so many bytes of its 400 MB free.
+    public void fill(long leftFree) {
+        Command.of("fallocate", "--length", freeBytes() - leftFree, path.resolve("filler"))
+                .run()
+                .exits(0);
+    }
+
+    public void free() {
+        Unchecked.delete(path.resolve("filler"));
     }
 
     @Override
