@@ -1,6 +1,9 @@
 package consul.launcher.watch;
 
+import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.SnapshotParts;
+import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
@@ -8,7 +11,9 @@ import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.AgentControl;
 import consul.launcher.host.process.SupervisorListener;
 import consul.launcher.watch.health.AgentProfile;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +43,9 @@ public final class AgentWatch implements SupervisorListener {
     private final Sleeper sleeper;
     private final Threads threads;
     private final Log log;
+
+    /// By the system's clock, as the names of raft's snapshots are.
+    private final Instant beforeConsul = Instant.now();
 
     /// Null until the `opener` has returned.
     private volatile @Nullable PollLoop loop;
@@ -185,11 +193,16 @@ public final class AgentWatch implements SupervisorListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (!hasCurrentState) {
+        WatchedAgent server = current.agent();
+        if (server.client().liveness(stepLimit) != ApiLiveness.ALIVE) {
+            // Consul hangs, or is still starting.
             return Optional.empty();
         }
-        boolean hasAnswered = new SnapshotBeforeStop(current.agent().client(), log).run(threads, stepLimit);
-        return hasAnswered ? graceOf(current.agent()) : Optional.empty();
+        if (hasCurrentState) {
+            new SnapshotBeforeStop(server.client(), server.files().data(), server.temporaryDirectory(), log)
+                    .run(threads, stepLimit);
+        }
+        return graceOf(server);
     }
 
     /// Stops the operator, which would report the agent's planned stop as a fault. That of a leaving agent goes on,
@@ -200,7 +213,7 @@ public final class AgentWatch implements SupervisorListener {
         }
     }
 
-    /// The time that a working server gets after its signal. One that doesn't leave has nothing left to write, but
+    /// The time that a server gets after its signal. One that doesn't leave has nothing left that it must write, but
     /// raft's shutdown waits up to 10 s for each request to a silent server. The steps before the signal cause such
     /// requests: servers that are stopped at the same moment end meanwhile, and their containers' addresses vanish.
     private Optional<Duration> graceOf(WatchedAgent server) {
@@ -222,11 +235,25 @@ public final class AgentWatch implements SupervisorListener {
         }
         current.stop();
         WatchedAgent agent = current.agent();
+        if (agent.profile().isServer() && isEnding()) {
+            deleteSnapshotParts(agent);
+        }
         if (leave.isLeaving() && current.isTerminating() && agent.profile().has(Duty.TERMINATION_HOOK)) {
             new TerminationHookWait(agent, current.instance(), leave::hasLeft, sleeper, log)
                     .run(threads, LONGEST_HOOK_WAIT);
         } else {
             agent.operators().close();
+        }
+    }
+
+    /// Deletes what is left of the snapshots that the stop has interrupted.
+    private void deleteSnapshotParts(WatchedAgent server) {
+        var parts = new SnapshotParts(server.files().files(), beforeConsul);
+        try {
+            parts.deleteUnfinished();
+            parts.deleteArchives(server.temporaryDirectory());
+        } catch (IOException e) {
+            log.info("can't look for the parts of an interrupted raft snapshot: " + FileErrors.describe(e));
         }
     }
 }

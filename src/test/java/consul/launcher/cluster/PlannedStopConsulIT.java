@@ -74,6 +74,24 @@ final class PlannedStopConsulIT {
         }
     }
 
+    /// A server isn't ready while there is no leader, nor in the first second of a new cluster.
+    @Test
+    void endsWithoutWaitingForSilentServersThoughItIsNotReady() {
+        List<ProcessHandle> silent = followers.stream()
+                .map(follower -> follower.processes("consul").getFirst())
+                .toList();
+        silent.forEach(consul -> Running.send("STOP", Long.toString(consul.pid())));
+        try {
+            LocalCluster.until(leader::logTail, () -> !leader.isReady());
+
+            assertEquals(1, leader.stop(), leader::logTail);
+
+            assertFalse(leader.log().contains("consul server down"), leader::logTail);
+        } finally {
+            silent.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
     @Test
     void keepsTheQuorumWhereTheLeaderAndAFollowerLeaveAtOnce() {
         List<LocalAgent> going = List.of(leader, followers.getFirst());

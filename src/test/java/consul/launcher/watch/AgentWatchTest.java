@@ -114,6 +114,27 @@ final class AgentWatchTest extends WithWatch {
         assertEquals(isShortened, watch.beforeStopSignal().isPresent(), log::toString);
     }
 
+    @Test
+    void shortensTheStopOfAServerThatIsNotReady() {
+        agent.leader = "";
+        AgentWatch watch = watch(AgentRole.SERVER);
+        awaitPolls(1);
+        watch.stopRequested("TERM");
+
+        assertTrue(watch.beforeStopSignal().isPresent(), log::toString);
+        assertEquals(0, asked("/v1/snapshot"));
+    }
+
+    @Test
+    void leavesTheWholeStopTimeoutToAServerThatDoesNotAnswer() {
+        AgentWatch watch = watch(AgentRole.SERVER);
+        awaitPolls(1);
+        agent.close();
+        watch.stopRequested("TERM");
+
+        assertTrue(watch.beforeStopSignal().isEmpty(), log::toString);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"SERVER", "CLIENT"})
     void stopsTheOperatorBeforeItCanWarnOfTheStoppedAgent(AgentRole role) {

@@ -1,13 +1,13 @@
 package consul.launcher.watch;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SnapshotBeforeStopTest {
 
@@ -16,13 +16,19 @@ final class SnapshotBeforeStopTest {
 
     private final RecordedLog log = new RecordedLog();
 
+    @TempDir
+    private Path directory;
+
+    private SnapshotBeforeStop snapshot() {
+        return new SnapshotBeforeStop(agent.open(), directory, directory, log.log());
+    }
+
     @Test
     void letsTheStopGoOnAtItsLimit() {
         Threads neverRun = (_, _) -> {};
 
-        boolean hasAnswered = new SnapshotBeforeStop(agent.open(), log.log()).run(neverRun, Duration.ofMillis(10));
+        snapshot().run(neverRun, Duration.ofMillis(10));
 
-        assertFalse(hasAnswered);
         log.assertHas("no answer within 10 ms");
     }
 
@@ -30,7 +36,7 @@ final class SnapshotBeforeStopTest {
     void namesTheRuleThatItsTokenLacks() {
         agent.denied.add("/v1/snapshot");
 
-        new SnapshotBeforeStop(agent.open(), log.log()).run(Threads.DAEMON, Eventually.PATIENCE);
+        snapshot().run(Threads.DAEMON, Eventually.PATIENCE);
 
         log.assertHas("acl = \"write\"");
     }

@@ -4,12 +4,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 
 /// The two places where a server may keep its raft log. If `raft/raft.db` exists, every Consul ignores `raft/wal`.
 public record RaftStores(Path data) {
 
     /// A segment's header is followed by frames. Each begins with its type, which is 0 in unused space.
     private static final int FIRST_FRAME_AT = 32;
+
+    /// Consul splits entries above 512 KiB, so each block of this size in the used part of a segment has a frame's
+    /// header.
+    private static final int BLOCK = 1 << 20;
+
+    private static final int PAGE = 4 << 10;
 
     /// The bucket of `raft.db` that has the entries.
     private static final String LOG_BUCKET = "logs";
@@ -34,9 +42,55 @@ public record RaftStores(Path data) {
     }
 
     public boolean walHasEntries() {
+        return segments().stream().anyMatch(RaftStores::hasFrame);
+    }
+
+    /// An upper bound of the bytes that the log's entries take.
+    long logBytes() {
+        long bytes = bolt().toFile().length();
+        List<Path> segments = segments();
+        for (Path segment : segments) {
+            bytes += segment.equals(segments.getLast())
+                    ? usedBytes(segment)
+                    : segment.toFile().length();
+        }
+        return bytes;
+    }
+
+    /// The oldest first: a segment's name begins with its first index.
+    private List<Path> segments() {
         return ConsulFiles.entries(wal()).stream()
                 .filter(file -> file.toString().endsWith(".wal"))
-                .anyMatch(RaftStores::hasFrame);
+                .sorted()
+                .toList();
+    }
+
+    /// Consul allocates a segment's 64 MiB at once, so the used part ends at the first block of zeros.
+    private static long usedBytes(Path segment) {
+        long length = segment.toFile().length();
+        try (InputStream in = ConsulFiles.open(segment)) {
+            long used = 0;
+            while (used + BLOCK <= length) {
+                if (isBlockEmpty(in)) {
+                    return used;
+                }
+                used += BLOCK;
+            }
+            return length;
+        } catch (IOException e) {
+            return length;
+        }
+    }
+
+    /// Moves on to the next block.
+    private static boolean isBlockEmpty(InputStream in) throws IOException {
+        for (int read = 0; read < BLOCK; read += PAGE) {
+            if (!Arrays.equals(in.readNBytes(PAGE), new byte[PAGE])) {
+                in.skipNBytes(BLOCK - read - PAGE);
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean hasFrame(Path segment) {
