@@ -37,6 +37,15 @@ public final class LauncherFiles {
     /// Every recovery plan that was applied, and its result.
     public static final String AUDIT = "launcher/audit.log";
 
+    /// The directory with the snapshot from the beginning of the last outage.
+    public static final String BEFORE_OUTAGE = "before-outage";
+
+    /// The suffix of that directory, and of a copy of `raft`, while it is written.
+    public static final String UNFINISHED = ".part";
+
+    private static final Pattern UNFINISHED_COPY =
+            Pattern.compile("(" + BEFORE_OUTAGE + "|" + backup("[0-9a-f]+") + ")" + Pattern.quote(UNFINISHED));
+
     private static final String NODE_ID = "node-id";
 
     private static final String PEERS = "raft/peers.json";
@@ -165,11 +174,21 @@ public final class LauncherFiles {
     }
 
     public static String unfinishedBackup(String hash) {
-        return backup(hash) + ".part";
+        return backup(hash) + UNFINISHED;
     }
 
     public void discardBackup(String hash) throws IOException {
         files.delete(unfinishedBackup(hash));
+    }
+
+    /// Deletes the copies that an operator was writing when it was killed. No operator may be running.
+    public void discardUnfinishedCopies() throws IOException {
+        for (Path entry : ConsulFiles.entries(files.data())) {
+            String name = entry.getFileName().toString();
+            if (UNFINISHED_COPY.matcher(name).matches()) {
+                files.delete(name);
+            }
+        }
     }
 
     /// Writes `raft/peers.json` for a stopped Consul. After a kill at any point, [#rollBack] restores the old state.

@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.files.HeldDirectory;
@@ -24,6 +25,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -87,9 +89,13 @@ final class DiskRaftCopier implements RaftCopier {
     }
 
     /// Consul must take its snapshot even if no copy can be kept, and a copy must not use up the disk space that a
-    /// recovery needs.
+    /// recovery needs. A disk without room for the snapshot has none for a recovery either.
     @Override
     public ApiAnswer<?> keepSnapshot(Agents agents) {
+        Optional<String> lack = SnapshotRoom.measure(files.data()).lackInData();
+        if (lack.isPresent()) {
+            return new ApiAnswer.Refused<>(NO_ROOM, lack.get());
+        }
         try (HeldDirectory raft = files.openDirectory("raft")) {
             if (files.data().toFile().getUsableSpace() > 4 * sizeOf(raft.path()) + WAL_SEGMENT) {
                 return new OutageSnapshot(files).take(agents);

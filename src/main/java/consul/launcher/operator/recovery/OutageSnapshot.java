@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.files.NoFollow;
 import java.io.IOException;
@@ -17,9 +18,9 @@ record OutageSnapshot(DataFiles files) {
     static final Path NOWHERE = Path.of("/dev/null");
 
     /// Only this process's user may enter it, so Consul's user can put no link in the file's place.
-    private static final String DIRECTORY = "before-outage";
+    private static final String DIRECTORY = LauncherFiles.BEFORE_OUTAGE;
 
-    private static final String UNFINISHED = DIRECTORY + ".part";
+    private static final String UNFINISHED = DIRECTORY + LauncherFiles.UNFINISHED;
     private static final String NAME = "state.snap";
 
     ApiAnswer<?> take(Agents agents) throws IOException {

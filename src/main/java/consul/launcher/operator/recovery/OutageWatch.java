@@ -186,7 +186,7 @@ final class OutageWatch {
 
     private void onPlan(RecoveryPlan plan, ApplyOrder ordered) {
         if (applier.isAllowed(plan, ordered)) {
-            checkpoint.retryIfDenied();
+            checkpoint.retryIfRemediable();
             checkpoint.await(evidence::pollLeader);
             boolean wasTried = applier.apply(plan, ordered);
             if (wasTried) {

@@ -34,11 +34,15 @@ final class RaftCheckpoint {
         }
     }
 
-    /// The token may have been given the missing ACL rule since the warning.
-    void retryIfDenied() {
-        if (attempt.isDone() && attempt.join() instanceof ApiAnswer.Denied) {
+    /// Since the warning, the token may have been given the missing ACL rule, or the disk may have got room.
+    void retryIfRemediable() {
+        if (attempt.isDone() && isRemediable(attempt.join())) {
             begin();
         }
+    }
+
+    private static boolean isRemediable(ApiAnswer<?> failure) {
+        return failure instanceof ApiAnswer.Denied || failure.isRefusedWith(RaftCopier.NO_ROOM);
     }
 
     /// In the background, since some hundred megabytes take a minute.
@@ -72,7 +76,11 @@ final class RaftCheckpoint {
             return "";
         }
         ApiAnswer<?> outcome = attempt.join();
-        String warning = "Consul took no snapshot for this recovery (" + outcome.describe() + "). If a value near"
+        // The status NO_ROOM isn't Consul's, so it isn't shown.
+        String why = outcome instanceof ApiAnswer.Refused<?> refused && refused.status() == RaftCopier.NO_ROOM
+                ? refused.text()
+                : outcome.describe();
+        String warning = "Consul took no snapshot for this recovery (" + why + "). If a value near"
                 + " 512 KiB is in its raft log, Consul dies of the plan and is started again with its old state";
         if (outcome instanceof ApiAnswer.Denied) {
             warning += ". To prevent that, give the launcher a management token, or run consul snapshot save -stale"

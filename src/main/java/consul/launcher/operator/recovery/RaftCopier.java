@@ -8,6 +8,9 @@ import java.util.function.BooleanSupplier;
 /// Copies the raft state to other names in the data directory.
 interface RaftCopier {
 
+    /// HTTP's status "Insufficient Storage".
+    int NO_ROOM = 507;
+
     /// Makes the copy, or brings it up to date. Consul may be running.
     ///
     /// @param isLate is asked repeatedly; true ends the copying
@@ -19,6 +22,8 @@ interface RaftCopier {
     void requireRoomForConsul() throws IOException;
 
     /// Has the local agent take a snapshot, and keeps that as the [OutageSnapshot].
+    ///
+    /// @return a refusal with [#NO_ROOM] if the agent wasn't asked, because the snapshot could fill its disk
     ApiAnswer<?> keepSnapshot(Agents agents);
 
     /// The last update, with Consul stopped. The copy's directories then get the owner and mode of the original's.

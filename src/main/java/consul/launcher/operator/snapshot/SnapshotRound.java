@@ -7,6 +7,8 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.SnapshotParts;
+import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
@@ -35,6 +37,10 @@ public record SnapshotRound(
 
     /// A round is delayed by up to this part of the interval, so that clusters don't all save at once.
     private static final double MAX_JITTER = 0.1;
+
+    /// Raft's errors for a snapshot that it has begun to write and given up, as on a full disk.
+    private static final List<String> UNWRITTEN_SNAPSHOT =
+            List.of("failed to create snapshot:", "failed to persist snapshot:");
 
     /// A failure after Consul was asked for a snapshot, which is costly to repeat.
     static final class FailedSave extends IOException {
@@ -129,11 +135,25 @@ public record SnapshotRound(
         }
     }
 
-    private static StoredSnapshot saveWith(SnapshotSaver saver) throws FailedSave {
+    private StoredSnapshot saveWith(SnapshotSaver saver) throws FailedSave {
+        var parts = new SnapshotParts(files.files(), clock.instant());
         try {
             return saver.save();
         } catch (SnapshotException e) {
+            if (UNWRITTEN_SNAPSHOT.stream().anyMatch(e.getMessage()::contains)) {
+                delete(parts);
+            }
             throw new FailedSave(e);
+        }
+    }
+
+    /// The part would keep the disk full. The room isn't checked beforehand, since a state is often far smaller than
+    /// its estimate, and a backup that fits must not be left out.
+    private void delete(SnapshotParts parts) {
+        try {
+            parts.deleteUnfinished();
+        } catch (IOException e) {
+            log.warn("can't delete the unfinished raft snapshot: " + FileErrors.describe(e));
         }
     }
 

@@ -116,6 +116,7 @@ public final class DataDirectory implements AutoCloseable {
         if (keepsReadiness) {
             forgetReadiness(configured);
         }
+        discardUnfinishedCopies();
         problems(data, plan.identity()).forEach(problem -> log.warn(problem.line()));
         finishInterruptedRecovery();
         markNewServer();
@@ -197,6 +198,14 @@ public final class DataDirectory implements AutoCloseable {
             new ReadyFile(directory, "", context.clock()).set(false);
         } catch (IOException e) {
             log.warn("can't remove the ready file " + directory.resolve(ReadyFile.NAME) + ": " + e);
+        }
+    }
+
+    private void discardUnfinishedCopies() {
+        try {
+            new LauncherFiles(data).discardUnfinishedCopies();
+        } catch (IOException e) {
+            log.warn("can't delete an unfinished copy of the raft state: " + e.getMessage());
         }
     }
 

@@ -56,6 +56,20 @@ final class FatalRecoveryPlansTest {
     }
 
     @Test
+    void takesTheSnapshotBeforeTheStopIfTheDiskHasGotRoomMeanwhile() throws IOException {
+        it.mode = RecoveryMode.ADVISE;
+        it.disk.hasRoom = false;
+        InProcessLauncher launcher = lost();
+        it.poll(launcher, 200);
+        assertTrue(it.said.has("took no snapshot for this recovery (no room)"), it.said::toString);
+
+        it.disk.hasRoom = true;
+        it.files.write(LauncherFiles.ORDER, HASH);
+
+        assertTrue(it.pollUntil(launcher, it::hasLeader), it.said::toString);
+    }
+
+    @Test
     void recoversAnOrdinaryLogWithoutASnapshot() {
         it.maySnapshot = false;
         InProcessLauncher launcher = lost();

@@ -362,6 +362,20 @@ final class LauncherFilesTest {
     }
 
     @Test
+    void asksForNoSnapshotThatCouldFillTheDisk() throws IOException {
+        try (var raftLog = new RandomAccessFile(data.resolve("raft/raft.db").toFile(), "rw")) {
+            raftLog.setLength(1L << 43);
+        }
+        var outage = new Outage();
+        outage.hasSplitEntry = true;
+
+        ApiAnswer<?> answer = copier.keepSnapshot(outage);
+
+        assertTrue(outage.hasSplitEntry, "no snapshot covers it");
+        assertTrue(answer.isRefusedWith(RaftCopier.NO_ROOM), answer::describe);
+    }
+
+    @Test
     @DisplayName("a write-ahead log, whose segments are long before they are full, is copied byte for byte")
     void copiesAWriteAheadLog() throws IOException {
         try (RandomAccessFile segment =

@@ -23,6 +23,8 @@ class MemoryFiles extends DataFiles implements RaftCopier {
     /// What can be read but not written, as on a full disk.
     final Set<String> unwritable = new HashSet<>();
 
+    boolean hasRoom = true;
+
     Instant idMade = Instant.EPOCH;
 
     MemoryFiles(Map<String, String> texts) {
@@ -96,7 +98,7 @@ class MemoryFiles extends DataFiles implements RaftCopier {
 
     @Override
     public ApiAnswer<?> keepSnapshot(Agents agents) {
-        return agents.takeSnapshot(OutageSnapshot.NOWHERE);
+        return hasRoom ? agents.takeSnapshot(OutageSnapshot.NOWHERE) : new ApiAnswer.Refused<>(NO_ROOM, "no room");
     }
 
     @Override
