@@ -1,7 +1,6 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.command.AgentRole;
-import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.doctor.AgentExam;
 import consul.launcher.cli.doctor.DataExam;
@@ -73,7 +72,7 @@ final class DoctorCommand {
         ec2.run();
         ec2.observe(role).ifPresent(protections::add);
         if (planned instanceof LaunchPlan plan && plan.discovery().searchesByTag()) {
-            checkConsulSearch(settings, identity, plan.discovery());
+            checkConsulSearch(settings, identity, plan);
         }
         if (role == AgentRole.SERVER) {
             LifecycleHookExam.of(settings, identity, ec2.client()).ifPresent(exam -> protections.add(exam.observe()));
@@ -131,9 +130,9 @@ final class DoctorCommand {
         }
     }
 
-    private void checkConsulSearch(Settings settings, Identity identity, Discovery discovery) {
-        Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner())
-                .obstacle(discovery)
+    private void checkConsulSearch(Settings settings, Identity identity, LaunchPlan plan) {
+        Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner(), plan.hasRoomForOperator())
+                .obstacle(plan.discovery())
                 .map(CloudAutoJoin.Obstacle::text);
         if (obstacle.isPresent()) {
             report.warning("join", obstacle.get() + ", so the agent depends on the launcher's own search");

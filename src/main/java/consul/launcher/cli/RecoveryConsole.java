@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.host.container.DataDirectoryLock;
@@ -15,6 +16,7 @@ import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.FaultFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -182,7 +184,10 @@ final class RecoveryConsole {
             return Optional.of("no launcher runs with the data directory " + files.data()
                     + ": start its agent, in mode supervise, to get a current plan and to apply one");
         }
-        return Optional.empty();
+        return new FaultFile(files.files())
+                .read()
+                .faultOf(Prerequisite.ROOM_FOR_OPERATOR)
+                .map(obstacle -> "no operator watches the quorum, so no plan is made or applied: " + obstacle);
     }
 
     /// If the data directory's lock can't be checked, assumes that a launcher runs.

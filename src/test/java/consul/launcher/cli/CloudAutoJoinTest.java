@@ -64,6 +64,7 @@ final class CloudAutoJoinTest {
                 Settings.read(new Environment(Map.of(variable, "http://127.0.0.1:1"))),
                 CommandLine.instance("i-0123456789abcdef0", "eu-west-1", NetworkMode.HOST),
                 _ -> new CommandRunner.Result(0, "Consul v" + version + "\n"),
+                /* hasRoomForOperator= */ true,
                 _ -> reach);
     }
 }

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 public enum Prerequisite {
     /// The server knows its EC2 instance.
     EC2_INSTANCE,
+    /// The memory limit had room for the operator when the agent started.
+    ROOM_FOR_OPERATOR,
     /// EC2 answers the search by tag, and finds the servers' instances.
     SEARCH_BY_TAG,
     /// Each server answers the others, and its instance is known.

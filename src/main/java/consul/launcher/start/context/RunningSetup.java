@@ -6,6 +6,7 @@ import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.SecretSettings;
@@ -64,7 +65,9 @@ public record RunningSetup(AgentSetup agent, Observations observed) {
         AgentRole role = definition.role().orElse(AgentRole.CLIENT);
         Observations observed =
                 start == Start.SUPERVISED ? new FaultFile(new DataFiles(data)).read() : Observations.NONE;
-        return new RunningSetup(AgentSetup.of(variables, start, configuration, role, discovery, data), observed);
+        AgentSetup agent = AgentSetup.of(variables, start, configuration, role, discovery, data)
+                .withOperatorObstacle(observed.faultOf(Prerequisite.ROOM_FOR_OPERATOR));
+        return new RunningSetup(agent, observed);
     }
 
     /// A Consul that the launcher started in exec mode looks the same as one that another program started, so the

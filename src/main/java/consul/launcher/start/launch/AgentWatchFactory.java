@@ -50,6 +50,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Builds the [AgentWatch] for a supervised agent from its launch plan.
@@ -95,10 +96,9 @@ final class AgentWatchFactory {
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         return new WatchedAgent(
-                AgentProfile.of(
-                        role, settings, plan.discovery(), identity.instanceId().orElse("")),
+                profile(identity),
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
-                ApiFeature.of(role, settings),
+                features(),
                 observations,
                 client,
                 files,
@@ -117,6 +117,20 @@ final class AgentWatchFactory {
                 clock);
     }
 
+    private AgentProfile profile(Identity identity) {
+        AgentProfile profile = AgentProfile.of(
+                role, settings, plan.discovery(), identity.instanceId().orElse(""));
+        return plan.hasRoomForOperator() ? profile : profile.withoutDuties();
+    }
+
+    private Set<ApiFeature> features() {
+        Set<ApiFeature> features = ApiFeature.of(role, settings);
+        if (!plan.hasRoomForOperator()) {
+            features.removeAll(Set.of(ApiFeature.REJOIN, ApiFeature.RECOVERY));
+        }
+        return features;
+    }
+
     private DnsCache dnsCache(ExplicitSettings explicit) {
         if (plan.derives(AgentArguments.DNS_CACHE)) {
             return DnsCache.BY_LAUNCHER;
@@ -125,7 +139,7 @@ final class AgentWatchFactory {
     }
 
     private ClientSetup.StartPoll certificateWait(ExplicitSettings explicit, ConsulPause pause, SteadyClock clock) {
-        if (!plan.discovery().searchesByTag() || !explicit.isOn("auto_encrypt.tls")) {
+        if (!plan.hasRoomForOperator() || !plan.discovery().searchesByTag() || !explicit.isOn("auto_encrypt.tls")) {
             return ClientSetup.NONE.start();
         }
         var client = new StartingClient(context.proc(), data, explicit.gossipPort(), joins, pause);

@@ -84,7 +84,7 @@ final class EmptyClusterGuard {
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     private List<AgentReport> taggedServers() {
-        var search = new CloudAutoJoin(settings, plan.identity(), context.runner());
+        var search = new CloudAutoJoin(settings, plan.identity(), context.runner(), plan.hasRoomForOperator());
         ServerSearch found = search.askOperator(plan.discovery(), context.log());
         found.problems().forEach(context.log()::warn);
         ConsulApiSettings api = settings.consulApi();

@@ -86,7 +86,7 @@ final class JoinRenewal {
 
     private CloudAutoJoin cloudAutoJoin() {
         Settings settings = context.settings().with(plan.discovery().implied());
-        return new CloudAutoJoin(settings, plan.identity(), context.runner());
+        return new CloudAutoJoin(settings, plan.identity(), context.runner(), plan.hasRoomForOperator());
     }
 
     /// A server can't wait for EC2: new servers may bootstrap a second cluster if it is away for a minute. It was a

@@ -95,13 +95,20 @@ final class AgentPlanner {
         var newServer = new NewServer(agent, cluster, data);
         Identity identity = newServer.withEmptySince(instance, context.clock().instant());
 
+        // What fits into the memory limit.
+        Optional<String> operatorObstacle =
+                new MemoryPlanner(agent, cluster, discovery, diagnostics).operatorObstacle(context.proc());
+        boolean hasRoomForOperator = operatorObstacle.isEmpty();
+
         // The command line.
-        PassedServers servers = knownServers.orElseGet(() -> searchServers(cluster, identity, discovery));
+        var autoJoin = new CloudAutoJoin(cluster, identity, context.runner(), hasRoomForOperator);
+        PassedServers servers =
+                knownServers.orElseGet(() -> autoJoin.serversToPass(discovery, diagnostics::warn, context.log()));
         servers.explain(diagnostics);
         Host host = host(network(agent, instance, rule), data, servers.addresses());
         var builder = new AgentCommandBuilder(agent, identity, host, diagnostics);
         List<Flag> flags = builder.build(directoryFlags(setup));
-        List<Flag> deferral = newServer.deferralOfBootstrap(identity);
+        List<Flag> deferral = newServer.deferralOfBootstrap(identity, hasRoomForOperator);
 
         // What the user should know about it.
         var advice = new AgentAdvice(agent, user, diagnostics);
@@ -109,7 +116,8 @@ final class AgentPlanner {
         advice.giveOnDerivedFlags(settings);
         advice.giveOnStandby(settings, /* leavesByDefault= */ false);
         Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
-                .plan(data, generated.secrets(), identity);
+                .plan(data, generated.secrets(), identity)
+                .map(it -> it.withOperatorObstacle(operatorObstacle));
 
         return new LaunchPlan(
                 /* startsAgent= */ true,
@@ -151,11 +159,6 @@ final class AgentPlanner {
         }
         return new AgentDefinition(
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
-    }
-
-    private PassedServers searchServers(Settings cluster, Identity identity, Discovery discovery) {
-        return new CloudAutoJoin(cluster, identity, context.runner())
-                .serversToPass(discovery, diagnostics::warn, context.log());
     }
 
     private Host.Network network(AgentDefinition agent, Identity instance, IdentityRule rule) {

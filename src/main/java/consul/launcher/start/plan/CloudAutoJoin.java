@@ -34,14 +34,20 @@ import java.util.function.Function;
 /// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
 /// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set.
 ///
+/// @param hasRoomForOperator whether an operator may run beside Consul. One that ends before Consul starts always may
 /// @param probe tries to open a connection to an endpoint
-public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner, Function<URI, Reach> probe) {
+public record CloudAutoJoin(
+        Settings settings,
+        Identity identity,
+        CommandRunner runner,
+        boolean hasRoomForOperator,
+        Function<URI, Reach> probe) {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final int HTTPS_PORT = 443;
 
-    public CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner) {
-        this(settings, identity, runner, CloudAutoJoin::connect);
+    public CloudAutoJoin(Settings settings, Identity identity, CommandRunner runner, boolean hasRoomForOperator) {
+        this(settings, identity, runner, hasRoomForOperator, CloudAutoJoin::connect);
     }
 
     /// The result of a probe.
@@ -81,7 +87,9 @@ public record CloudAutoJoin(Settings settings, Identity identity, CommandRunner 
 
     /// Whether the operator tries to join the starting agent through its API.
     private boolean hasFirstJoin(Discovery discovery) {
-        return settings.container().mode() == ContainerSettings.Mode.SUPERVISE && !discovery.hasOwnPace();
+        return settings.container().mode() == ContainerSettings.Mode.SUPERVISE
+                && hasRoomForOperator
+                && !discovery.hasOwnPace();
     }
 
     /// Searches even if nothing seems to be in the way of Consul's search.

@@ -81,9 +81,12 @@ final class GivenCommandPlanner {
             identity = newServer.withEmptySince(instance, context.clock().instant());
         }
         List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());
-        flags.addAll(newServer.deferralOfBootstrap(identity));
-        Optional<AgentSetup> agentSetup =
-                new ProtectionPlanner(agent, settings, discovery, diagnostics).plan(data, List.of(), identity);
+        Optional<String> operatorObstacle =
+                new MemoryPlanner(agent, cluster, discovery, diagnostics).operatorObstacle(context.proc());
+        flags.addAll(newServer.deferralOfBootstrap(identity, operatorObstacle.isEmpty()));
+        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
+                .plan(data, List.of(), identity)
+                .map(it -> it.withOperatorObstacle(operatorObstacle));
         return new LaunchPlan(
                 /* startsAgent= */ true,
                 agent.role(),

@@ -5,6 +5,7 @@ import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.Flag;
+import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
@@ -87,8 +88,16 @@ public record LaunchPlan(
 
     /// What planning has seen of the protections' prerequisites.
     public Observations observations() {
-        return setup.map(agent -> new OwnInstance(agent.variables(), identity).beforeStart())
+        Observations observed = setup.map(agent -> new OwnInstance(agent.variables(), identity).beforeStart())
                 .orElse(Observations.NONE);
+        return setup.flatMap(AgentSetup::operatorObstacle)
+                .map(obstacle -> observed.with(Prerequisite.ROOM_FOR_OPERATOR.fails(obstacle)))
+                .orElse(observed);
+    }
+
+    /// Whether a supervising launcher may start an operator while Consul runs. The [MemoryPlanner] decides that.
+    public boolean hasRoomForOperator() {
+        return setup.flatMap(AgentSetup::operatorObstacle).isEmpty();
     }
 
     /// Whether it is an agent whose data outlives it.

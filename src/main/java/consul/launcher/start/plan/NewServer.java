@@ -46,8 +46,9 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
 
     /// The flag that keeps Consul from bootstrapping until the operator knows that no earlier cluster can exist. Empty
     /// if no operator can find that out.
-    List<Flag> deferralOfBootstrap(Identity identity) {
+    List<Flag> deferralOfBootstrap(Identity identity, boolean hasRoomForOperator) {
         boolean operatorAsksEc2 = isSupervisedServer()
+                && hasRoomForOperator
                 && identity.instanceId().isPresent()
                 && new FailSafe(settings).allowsRecoveryByTag();
         if (!operatorAsksEc2 || !agent.expectsServers() || !lacksRaftData()) {

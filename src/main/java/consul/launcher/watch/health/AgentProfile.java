@@ -59,6 +59,11 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
         };
     }
 
+    /// The same agent, for which no operator is ever started.
+    public AgentProfile withoutDuties() {
+        return new AgentProfile(role, Set.of(), expectedServers, instanceId, jitter);
+    }
+
     public boolean has(Duty duty) {
         return duties.contains(duty);
     }

@@ -19,13 +19,25 @@ import java.util.Optional;
 /// @param configuration all configuration that Consul reads, including what the launcher generates; empty if there is
 ///     no process to read it from
 /// @param hasKeyring whether the data directory has gossip keys, which Consul uses without any setting
+/// @param operatorObstacle why the supervising launcher starts no operator beside Consul; empty if it may start one
 public record AgentSetup(
         Settings variables,
         AgentRole role,
         Start start,
         Optional<ExplicitSettings> configuration,
         Discovery discovery,
-        boolean hasKeyring) {
+        boolean hasKeyring,
+        Optional<String> operatorObstacle) {
+
+    public AgentSetup(
+            Settings variables,
+            AgentRole role,
+            Start start,
+            Optional<ExplicitSettings> configuration,
+            Discovery discovery,
+            boolean hasKeyring) {
+        this(variables, role, start, configuration, discovery, hasKeyring, Optional.empty());
+    }
 
     /// How Consul is started.
     public enum Start {
@@ -54,7 +66,12 @@ public record AgentSetup(
 
     /// The same agent with other values of some variables.
     public AgentSetup with(Map<String, String> values) {
-        return new AgentSetup(variables.with(values), role, start, configuration, discovery, hasKeyring);
+        return new AgentSetup(
+                variables.with(values), role, start, configuration, discovery, hasKeyring, operatorObstacle);
+    }
+
+    public AgentSetup withOperatorObstacle(Optional<String> obstacle) {
+        return new AgentSetup(variables, role, start, configuration, discovery, hasKeyring, obstacle);
     }
 
     /// The settings, plus those that Consul's configuration implies, such as the tag in `-retry-join`.

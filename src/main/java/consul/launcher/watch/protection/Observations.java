@@ -39,7 +39,7 @@ public record Observations(Map<Prerequisite, Observation> latest) {
     }
 
     /// The cause and the remedy for the first of these that fails.
-    Optional<String> faultOf(Prerequisite... prerequisites) {
+    public Optional<String> faultOf(Prerequisite... prerequisites) {
         return Stream.of(prerequisites)
                 .flatMap(prerequisite -> of(prerequisite).stream())
                 .filter(observation -> !observation.holds())

@@ -82,6 +82,9 @@ public final class ProtectionRules {
             // Off, not "not working": the tag may be set only for Consul's first join.
             return off("with CONSUL_LAUNCHER_MODE=exec no launcher keeps running to do it");
         }
+        if (agent.operatorObstacle().isPresent() && wrongTag().isEmpty()) {
+            return off(agent.operatorObstacle().get());
+        }
         Optional<String> obstacle = unsupervised(Protection.REJOIN).or(this::wrongTag);
         if (obstacle.isPresent()) {
             return unavailable(Protection.REJOIN, obstacle.get());
@@ -100,7 +103,8 @@ public final class ProtectionRules {
         if (mode == RecoveryMode.OFF) {
             return off("CONSUL_QUORUM_RECOVERY=off");
         }
-        Optional<String> obstacle = unsupervised(Protection.RECOVERY).or(this::withoutInstances);
+        Optional<String> obstacle =
+                unsupervised(Protection.RECOVERY).or(agent::operatorObstacle).or(this::withoutInstances);
         if (obstacle.isPresent()) {
             return unavailable(Protection.RECOVERY, obstacle.get());
         }

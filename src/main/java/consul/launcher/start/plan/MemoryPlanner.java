@@ -1,0 +1,111 @@
+package consul.launcher.start.plan;
+
+import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.agent.command.Discovery;
+import consul.launcher.common.log.Docs;
+import consul.launcher.common.protocol.Duty;
+import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.common.variable.Part;
+import consul.launcher.common.variable.Variable;
+import consul.launcher.host.container.CgroupMemory;
+import consul.launcher.host.container.CgroupMemory.Limit;
+import consul.launcher.host.metadata.TaskMemory;
+import consul.launcher.watch.health.AgentProfile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Decides whether the memory limit has room for an operator beside a supervised Consul, and warns once if it hasn't.
+///
+/// Under a limit that is too small the kernel kills nothing. It drops the programs' code from the page cache and reads
+/// it again and again, so that Consul takes seconds for an answer.
+///
+/// @param settings including the tag that the agent's own configuration implies
+record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discovery, Diagnostics diagnostics) {
+
+    /// The least limit for Consul, the launcher and the operator, by `bin/bench limits`.
+    private static final int WITH_OPERATOR_MIB = 192;
+
+    /// The least limit at which Consul answers quickly beside the launcher.
+    private static final int WITH_LAUNCHER_MIB = 100;
+
+    /// Why no operator may run beside Consul; empty if one may.
+    Optional<String> operatorObstacle(Path proc) {
+        if (!agent.isClusterMember() || settings.container().mode() == ContainerSettings.Mode.EXEC) {
+            return Optional.empty();
+        }
+        return readLimit(proc)
+                .filter(limit -> limit.mebibytes() < WITH_OPERATOR_MIB)
+                .flatMap(this::decide);
+    }
+
+    /// ECS gives no container a higher limit than its task, so the task's only counts if the container has none.
+    private Optional<Limit> readLimit(Path proc) {
+        CgroupMemory cgroup = CgroupMemory.read(proc);
+        return cgroup.limit().isEmpty() && cgroup.mayHideLimit() ? TaskMemory.ask(settings.metadata()) : cgroup.limit();
+    }
+
+    private Optional<String> decide(Limit limit) {
+        Set<Duty> duties = AgentProfile.of(agent.role().orElseThrow(), settings, discovery, "")
+                .duties();
+        if (duties.isEmpty()) {
+            if (limit.mebibytes() < WITH_LAUNCHER_MIB) {
+                warn(limit, "so Consul may answer slowly: raise it to " + WITH_LAUNCHER_MIB + " MiB");
+            }
+            return Optional.empty();
+        }
+        String raise = "raise it to " + WITH_OPERATOR_MIB + " MiB";
+        Set<String> asking = variablesAskingFor(duties);
+        if (!asking.isEmpty()) {
+            warn(
+                    limit,
+                    "too little for the operator, which still runs for " + String.join(", ", asking)
+                            + ". Consul may then take seconds for an answer: " + raise);
+            return Optional.empty();
+        }
+        warn(limit, "too little for the operator, so " + whatIsOff(duties) + ": " + raise);
+        return Optional.of("the memory limit is " + limit.mebibytes() + " MiB, and the operator needs "
+                + WITH_OPERATOR_MIB + " MiB");
+    }
+
+    /// The variables that are set and ask for one of these duties. A tag isn't among them, since it may be set only for
+    /// Consul's own search.
+    private Set<String> variablesAskingFor(Set<Duty> duties) {
+        Environment environment = settings.environment();
+        List<Variable<?>> variables = new ArrayList<>(List.of(Variables.CONSUL_LAUNCHER_MODE));
+        for (Duty duty : duties) {
+            variables.addAll(
+                    switch (duty) {
+                        case QUORUM -> Variables.of(Part.RECOVERY);
+                        case SNAPSHOT -> List.of(Variables.CONSUL_SNAPSHOT_URL);
+                        case LAUNCH_HOOK -> List.of(Variables.CONSUL_LAUNCH_HOOK);
+                        case TERMINATION_HOOK -> List.of(Variables.CONSUL_TERMINATION_HOOK);
+                        case TOKENS -> List.of(environment.formOf(Variables.CONSUL_ACL_MANAGEMENT_TOKEN));
+                        case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, REJOIN_BY_NAME -> List.of();
+                    });
+        }
+        return new TreeSet<>(environment.present(variables.toArray(Variable<?>[]::new)));
+    }
+
+    private static String whatIsOff(Set<Duty> duties) {
+        if (!duties.contains(Duty.QUORUM)) {
+            return "rejoin is off";
+        }
+        return duties.contains(Duty.REJOIN) ? "rejoin and recovery are off" : "recovery is off";
+    }
+
+    private void warn(Limit limit, String effectAndRemedy) {
+        String exec = limit.mebibytes() < WITH_LAUNCHER_MIB
+                ? "; below " + WITH_LAUNCHER_MIB + " MiB only CONSUL_LAUNCHER_MODE=exec leaves Consul enough"
+                : "";
+        diagnostics.warn("the memory limit is " + limit.mebibytes() + " MiB (" + limit.source() + "), "
+                + effectAndRemedy + exec + "; see \"Memory limits\" in " + Docs.page("reference.md"));
+    }
+}
