@@ -198,11 +198,14 @@ public final class AgentWatch implements SupervisorListener {
             // Consul hangs, or is still starting.
             return Optional.empty();
         }
-        if (hasCurrentState) {
-            new SnapshotBeforeStop(server.client(), server.files().data(), server.temporaryDirectory(), log)
-                    .run(threads, stepLimit);
-        }
-        return graceOf(server);
+        Optional<Duration> grace = graceOf(server);
+        var snapshot = new SnapshotBeforeStop(server.client(), snapshotParts(server), grace.isPresent(), log);
+        boolean mustKill = hasCurrentState && snapshot.run(threads, stepLimit);
+        return mustKill ? Optional.of(Duration.ZERO) : grace;
+    }
+
+    private SnapshotParts snapshotParts(WatchedAgent server) {
+        return new SnapshotParts(server.files().files(), beforeConsul);
     }
 
     /// Stops the operator, which would report the agent's planned stop as a fault. That of a leaving agent goes on,
@@ -248,7 +251,7 @@ public final class AgentWatch implements SupervisorListener {
 
     /// Deletes what is left of the snapshots that the stop has interrupted.
     private void deleteSnapshotParts(WatchedAgent server) {
-        var parts = new SnapshotParts(server.files().files(), beforeConsul);
+        SnapshotParts parts = snapshotParts(server);
         try {
             parts.deleteUnfinished();
             parts.deleteArchives(server.temporaryDirectory());

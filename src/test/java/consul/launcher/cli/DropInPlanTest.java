@@ -81,6 +81,7 @@ final class DropInPlanTest {
         "device, agent -retry-join=192.0.2.1",
         "device, agent -server -bootstrap-expect=1",
         "device, agent -server -node=one -advertise=192.0.2.7",
+        "device, agent -node=one -advertise=192.0.2.7 -retry-join=provider=aws",
         "bridge, agent -retry-join=192.0.2.1"
     })
     void keepsTheApiOnLoopbackInTheNetworkOfAHostOutsideAws(String sign, String command) {

@@ -65,7 +65,7 @@ final class IdentityPlanTest {
                 given.ec2Disabled(),
                 given.v1Disabled(),
                 timeout,
-                1,
+                given.attempts(),
                 given.ecsEndpoint(),
                 given.region());
     }
@@ -78,6 +78,7 @@ final class IdentityPlanTest {
         launch(ELSEWHERE, "v2");
         mock.command("fault", "api=token,hang=true,times=-1");
         timeout = Duration.ofSeconds(2);
+        set("AWS_METADATA_SERVICE_NUM_ATTEMPTS=1");
     }
 
     private void beATaskInAwsvpcMode() {
@@ -188,6 +189,37 @@ final class IdentityPlanTest {
     }
 
     @Test
+    void asksAgainInAPodIfARequestFails() {
+        launch(ELSEWHERE, "v2");
+        mock.command("fault", "api=token,status=503");
+        set(POD);
+
+        assertEquals(
+                "-node=" + INSTANCE, identity("agent -advertise=" + ELSEWHERE).getFirst());
+    }
+
+    @Test
+    void keepsTheInstancesNameOfAPodWhoseDataTheScriptHasCreated() {
+        launch(ELSEWHERE, "v2");
+        writeMembers("earlier-pod 10.0.7.1", INSTANCE + " 10.0.7.2");
+        set(POD);
+
+        assertEquals("-node=" + INSTANCE, identity("agent -advertise=10.0.7.3").getFirst());
+    }
+
+    @Test
+    void doesNotTakeAServerOnEc2ForOneOnFargateIfARequestFails() {
+        launch(ELSEWHERE, "v2");
+        mock.command("fault", "api=token,status=503");
+        beATaskInAwsvpcMode();
+        set("AWS_EXECUTION_ENV=AWS_ECS_EC2");
+
+        String plan = plan(0, "agent -server -bootstrap-expect=3");
+
+        assertFalse(plan.contains("Fargate"), plan);
+    }
+
+    @Test
     void insistsOnMetadataInAPodWithItsNodesNetwork() {
         launch("127.0.0.1", "v2");
         mock.command("fault", "api=imds,status=500,times=-1");
@@ -229,7 +261,7 @@ final class IdentityPlanTest {
 
     /// The node has an agent of its own, which is among the members.
     @ParameterizedTest
-    @CsvSource({"consul-0, agent", "web, agent -node=web", "consul-5d8f7, agent"})
+    @CsvSource({"consul-0, agent", "web, agent -node=web"})
     void doesNotTakeAnotherMemberForThePodsFormerSelf(String formerName, String command) {
         launch(ELSEWHERE, "v2");
         writeMembers(formerName + " 10.0.7.1", INSTANCE + " " + ELSEWHERE);

@@ -70,13 +70,28 @@ final class SnapshotRoomConsulIT {
     }
 
     @Test
-    void takesNoSnapshotOfALargeStateBeforeAStop() throws IOException {
+    void takesASnapshotOfASmallStateWithALongLogBeforeAStop() throws IOException {
+        LocalAgent server = start();
+        String value = "x".repeat(MIB / 4);
+        for (int i = 0; i < 4 * 66; i++) {
+            LocalCluster.until(server::logTail, () -> server.put("/v1/kv/key", value) == 200);
+        }
+
+        assertEquals(1, server.stop(), server::logTail);
+
+        assertEquals(1, snapshotsIn(server.data()).size(), server::logTail);
+    }
+
+    @Test
+    void leavesNoPartOfTheSnapshotOfALargeStateAtAStop() throws IOException {
         LocalAgent server = startWithKeys(66);
 
         assertEquals(1, server.stop(), server::logTail);
 
-        assertEquals(List.of(), snapshotsIn(server.data()));
+        assertEquals(List.of(), unfinishedIn(server.data()));
         assertEquals(List.of(), DirectoryListing.of(temporary));
+        LocalAgent again = start();
+        assertTrue(again.get("/v1/kv/key-263").isPresent(), again::logTail);
     }
 
     /// The short timeout stands for a slow disk: the stop doesn't wait until Consul has compressed the snapshot.

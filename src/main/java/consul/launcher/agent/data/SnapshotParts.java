@@ -32,6 +32,16 @@ public record SnapshotParts(DataFiles files, Instant since) {
     /// An archive begins with a tar header of 512 bytes and `meta.json`, which names the snapshot in its second field.
     private static final int ARCHIVE_HEAD = 640;
 
+    /// How much raft has written of the snapshots that it hasn't finished.
+    public long unfinishedBytes() {
+        Path snapshots = files.data().resolve("raft/snapshots");
+        return recentNames(ConsulFiles.entries(snapshots)).stream()
+                .filter(name -> name.endsWith(".tmp"))
+                .mapToLong(name ->
+                        snapshots.resolve(name).resolve("state.bin").toFile().length())
+                .sum();
+    }
+
     /// Deletes the directories `raft/snapshots/*.tmp`. Consul must have ended, or given the snapshot up.
     public void deleteUnfinished() throws IOException {
         try (HeldDirectory raft = files.openDirectory("raft");

@@ -98,11 +98,10 @@ public final class StoredNode {
     }
 
     /// Whether the node's name may have been an EC2 instance's id. Other members may have such names too, so the
-    /// answer is no if the node was a member under `otherName`, or if it created the file under another name.
+    /// answer is no if the node was a member under `otherName`.
     public boolean mayBeNamedAfterInstance(String otherName) {
-        SerfSnapshot lan = SerfSnapshot.read(lanFile);
-        Set<String> possibleNames = lan.creator().map(Set::of).orElse(lan.names());
-        return !lan.names().contains(otherName) && possibleNames.stream().anyMatch(InstanceId::isOne);
+        Set<String> members = SerfSnapshot.read(lanFile).names();
+        return !members.contains(otherName) && members.stream().anyMatch(InstanceId::isOne);
     }
 
     /// Whether the member with this name had this address when the agent last ran.

@@ -368,7 +368,7 @@ public final class Supervisor implements AgentControl {
                     + " silent: killed, which loses no data");
         };
         events.cancelTimer();
-        events.startTimer(grace, cutShort);
+        events.startTimer(grace, grace.isZero() ? this::onGraceOver : cutShort);
     }
 
     /// Returns false if the child runs and the launcher may not signal it.

@@ -17,19 +17,23 @@ record AwsSigns(LauncherContext context, Discovery discovery) {
     /// <https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/identify_ec2_instances.html>
     private static final List<String> DMI_FILES = List.of("sys_vendor", "bios_version");
 
-    boolean areInSettings() {
+    boolean areInVariables() {
         Settings settings = context.settings();
         List<String> present = settings.environment()
                 .present(
                         Variables.ECS_CONTAINER_METADATA_URI_V4,
                         Variables.AWS_EXECUTION_ENV,
-                        Variables.TAG_KEY,
-                        Variables.TAG_VALUE,
                         Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT,
                         Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE);
         MetadataSettings.Mode mode = settings.metadata().mode();
         boolean namesService = mode == MetadataSettings.Mode.EC2 || mode == MetadataSettings.Mode.ECS;
-        return namesService || !present.isEmpty() || settings.hooks().impliesServerGroup() || discovery.searchesEc2();
+        return namesService || !present.isEmpty() || settings.hooks().impliesServerGroup();
+    }
+
+    /// Whether the agent joins by a tag.
+    boolean areInJoin() {
+        List<String> present = context.settings().environment().present(Variables.TAG_KEY, Variables.TAG_VALUE);
+        return !present.isEmpty() || discovery.searchesEc2();
     }
 
     boolean areInDmiData() {

@@ -69,9 +69,10 @@ public record IdentityRule(
         return Optional.of(ask(settings.tryingOnce(), Set.of(IdentityField.NODE_NAME, IdentityField.NODE_META)));
     }
 
-    /// Whether anything but an answer of the metadata service shows that the agent runs on AWS.
-    public boolean hasSignOfAws() {
-        return signs().areInSettings() || signs().areInDmiData() || hasDataOfInstance();
+    /// Whether this machine is known to be on AWS without an answer of the metadata service. A tag doesn't show that,
+    /// since a machine elsewhere may join servers on AWS.
+    public boolean isOnAws() {
+        return signs().areInVariables() || signs().areInDmiData() || hasDataOfInstance();
     }
 
     /// Several tasks in awsvpc mode share an instance. Only a server with a tag or a hook is known by that instance.
@@ -93,7 +94,7 @@ public record IdentityRule(
     }
 
     private Choice withoutAnswer(IdentityLookup.NotFound failure) {
-        if (signs().areInSettings() || hasDataOfInstance()) {
+        if (signs().areInVariables() || signs().areInJoin() || hasDataOfInstance()) {
             return new Unanswered(failure);
         }
         if (!signs().areInDmiData()) {
@@ -114,12 +115,10 @@ public record IdentityRule(
                 && settings.ecsEndpoint().isEmpty();
     }
 
-    /// A pod stands for its instance if it has the instance's address, as with `hostNetwork`. Other pods often get no
-    /// metadata, so they try each request once.
+    /// A pod stands for its instance if it has the instance's address, as with `hostNetwork`.
     private Choice askInPod(MetadataSettings settings, Set<IdentityField> wanted) {
         boolean hasHostNetwork = NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"));
-        MetadataSettings attempts = hasHostNetwork ? settings : settings.tryingOnce();
-        return switch (metadata.find(attempts, with(wanted, IdentityField.ADDRESS))) {
+        return switch (findUnlessClosed(settings, with(wanted, IdentityField.ADDRESS))) {
             case IdentityLookup.Found(Identity found)
             when !hasAddressOf(found) -> new LeftToConsul(found.onlyRegion(), IN_POD, Optional.empty());
             case IdentityLookup.Found(Identity found) ->
@@ -128,6 +127,13 @@ public record IdentityRule(
             case IdentityLookup.NotFound _ ->
                 new LeftToConsul(Identity.unknown(), "this pod gets no metadata", Optional.empty());
         };
+    }
+
+    /// Metadata is closed to many pods, whose start shouldn't wait for further attempts.
+    private IdentityLookup.Result findUnlessClosed(MetadataSettings settings, Set<IdentityField> wanted) {
+        IdentityLookup.Result first = metadata.find(settings.tryingOnce(), wanted);
+        boolean mayPass = first instanceof IdentityLookup.NotFound failure && !failure.isClosed();
+        return mayPass && settings.attempts() > 1 ? metadata.find(settings, wanted) : first;
     }
 
     /// Whether the instance's address is on an interface here. A pod with host ports counts too: it is told to

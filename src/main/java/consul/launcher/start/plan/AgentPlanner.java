@@ -171,7 +171,7 @@ final class AgentPlanner {
         }
         boolean needsNoMetadata =
                 Collections.disjoint(agent.wanted(), Set.of(IdentityField.NODE_NAME, IdentityField.ADDRESS));
-        return needsNoMetadata && rule.hasSignOfAws() ? Host.Network.ORDINARY : Host.Network.UNKNOWN_HOST;
+        return needsNoMetadata && rule.isOnAws() ? Host.Network.ORDINARY : Host.Network.UNKNOWN_HOST;
     }
 
     private Host host(Host.Network network, Path data, Sourced<List<String>> foundServers) {

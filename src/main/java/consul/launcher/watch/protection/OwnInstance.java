@@ -12,16 +12,19 @@ import java.util.Optional;
 /// Decides from a server's identity whether it has the EC2 instance that some protections need.
 public record OwnInstance(Settings settings, Identity identity) {
 
-    /// Whether the server is an ECS task without an instance, or one to which its instance's metadata is closed.
+    /// Whether the server is an ECS task without an instance. In awsvpc mode a server on EC2 has its task's name too,
+    /// and may not have found its instance.
     public boolean isFargate() {
-        boolean isDeclared = settings.environment()
-                .value(Variables.AWS_EXECUTION_ENV)
-                .orElse("")
-                .endsWith("_FARGATE");
+        String launchType =
+                settings.environment().value(Variables.AWS_EXECUTION_ENV).orElse("");
+        if (launchType.endsWith("_EC2") && TerminationNotices.isPossible(settings.metadata())) {
+            return false;
+        }
         boolean hasTaskName = identity.nodeName().isPresent()
                 && identity.nodeName()
                         .equals(Optional.ofNullable(identity.nodeMeta().get("ecs-task")));
-        return isDeclared || (hasTaskName && identity.instanceId().isEmpty());
+        return launchType.endsWith("_FARGATE")
+                || (hasTaskName && identity.instanceId().isEmpty());
     }
 
     /// The observation for a launch plan. The instance may still be unknown, because planning asks EC2 only if a flag

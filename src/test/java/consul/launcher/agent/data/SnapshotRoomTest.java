@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +36,7 @@ final class SnapshotRoomTest {
         write("snapshots/2-6-1/state.bin", 200);
         write("snapshots/2-9-2/state.bin", 30);
 
-        assertEquals(1200, SnapshotRoom.measure(data).stateBytes());
+        assertEquals(1200, SnapshotRoom.measure(data).mostBytes());
     }
 
     @Test
@@ -45,22 +44,13 @@ final class SnapshotRoomTest {
         write("wal/00000000000000000001-0000000000000000.wal", 64 * MIB, 0);
         write("wal/00000000000000000900-0000000000000001.wal", 64 * MIB, 0, 2 * MIB - 1, 2 * MIB + 5);
 
-        assertEquals(67 * MIB, SnapshotRoom.measure(data).stateBytes());
+        assertEquals(67 * MIB, SnapshotRoom.measure(data).mostBytes());
     }
 
     @Test
     void findsNoRoomForAStateThatFitsTheDiskOnlyOnce() {
-        var room = new SnapshotRoom(data, data.toFile().getUsableSpace() * 3 / 4);
+        var room = new SnapshotRoom(data, 0, data.toFile().getUsableSpace() * 3 / 4);
 
         assertTrue(room.lackInData().orElseThrow().contains(" MiB in " + data));
-        assertEquals(Optional.empty(), room.lackIn(data));
-    }
-
-    @Test
-    void needsRoomOnlyInATemporaryDirectoryThatCanBeWritten() {
-        var room = new SnapshotRoom(data, 1L << 60);
-
-        assertTrue(room.lackIn(data).isPresent());
-        assertEquals(Optional.empty(), room.lackIn(data.resolve("missing")));
     }
 }
