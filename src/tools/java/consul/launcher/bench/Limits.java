@@ -1,18 +1,15 @@
 package consul.launcher.bench;
 
+import consul.launcher.bench.Containers.Container;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
-import consul.launcher.testkit.AwsIsolation;
-import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.Running;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The part `limits`: containers with the memory limits of docs/examples, each doing its largest job. They share this
-/// machine's loopback with the EC2 mock, and [AwsIsolation] keeps them from AWS.
+/// The first table of the part `limits`: containers with the memory limits of docs/examples, each doing its largest
+/// job.
 final class Limits implements AutoCloseable {
 
     private static final String SUBNET = "127.0.7.";
@@ -20,21 +17,15 @@ final class Limits implements AutoCloseable {
     private static final int LOST = 12;
     private static final int CLIENT = 21;
 
-    /// The peak, and then the count of processes that the kernel killed, in either version of cgroups.
-    private static final String READ_CGROUP = """
-            cd /sys/fs/cgroup
-            cat memory.peak || cat memory/memory.max_usage_in_bytes
-            cat memory.events memory/memory.oom_control | sed -n 's/^oom_kill //p'
-            """;
+    /// The peak, in either version of cgroups.
+    private static final String READ_PEAK =
+            "cd /sys/fs/cgroup; cat memory.peak || cat memory/memory.max_usage_in_bytes";
 
-    private record Limited(String id, int megabytes) {}
-
-    private final String image;
     private final Ec2Mock ec2 = Ec2Mock.start(Options.loopback());
-    private final List<String> containers = new ArrayList<>();
+    private final Containers containers;
 
     private Limits(String image) {
-        this.image = image;
+        this.containers = new Containers(image);
     }
 
     static String measure(String image) {
@@ -44,11 +35,11 @@ final class Limits implements AutoCloseable {
     }
 
     private String play() {
-        Limited survivor = server(SURVIVOR);
-        Limited lost = server(LOST);
+        Container survivor = server(SURVIVOR);
+        Container lost = server(LOST);
         // Nothing runs at the address that the client is to join, so its operator must find the servers.
-        Limited client = start(256, instance(CLIENT, "client", 99), "agent");
-        Limited waiter = start(
+        Container client = start(256, instance(CLIENT, "client", 99), "agent");
+        Container waiter = start(
                 64,
                 Map.of("CONSUL_HTTP_ADDR", SUBNET + CLIENT + ":8500"),
                 "consul-launcher",
@@ -62,7 +53,7 @@ final class Limits implements AutoCloseable {
         awaitLog(client, "no leader: joined ");
         awaitLog(waiter, "waited");
 
-        docker("kill", lost.id());
+        lost.kill();
         ec2.command("terminate", "id=" + instanceId(LOST));
         awaitLog(survivor, "recovered by plan");
         return """
@@ -77,7 +68,7 @@ final class Limits implements AutoCloseable {
                 + row("a server that recovers its quorum", survivor);
     }
 
-    private Limited server(int number) {
+    private Container server(int number) {
         Map<String, String> variables = instance(number, "consul", SURVIVOR);
         variables.put("BOOTSTRAP_EXPECT", "2");
         variables.put("CONSUL_QUORUM_RECOVERY", "auto");
@@ -112,50 +103,25 @@ final class Limits implements AutoCloseable {
         return "i-0bb000000000000" + number;
     }
 
-    private Limited start(int megabytes, Map<String, String> variables, String... command) {
-        List<String> options =
-                new ArrayList<>(List.of("--memory=" + megabytes + "m", "--memory-swap=" + megabytes + "m"));
-        AwsIsolation.withDefaults(variables).forEach((name, value) -> options.add("--env=" + name + "=" + value));
-        String id = docker("run", "--detach", "--network=host", options, image, command)
-                .stdout()
-                .strip();
-        containers.add(id);
-        String limit = docker("inspect", "--format={{.HostConfig.Memory}}", id)
-                .stdout()
-                .strip();
-        if (limit.equals("0")) {
-            throw new IllegalStateException("this Docker engine can't limit memory");
-        }
-        return new Limited(id, megabytes);
+    private Container start(int megabytes, Map<String, String> variables, String... command) {
+        return containers.start(megabytes, variables, List.of(), List.of(command));
     }
 
-    private static void awaitLog(Limited container, String text) {
+    private static void awaitLog(Container container, String text) {
         LocalCluster.until(
-                () -> "'" + text + "' in\n" + log(container),
-                () -> log(container).contains(text));
+                () -> "'" + text + "' in\n" + container.log(),
+                () -> container.log().contains(text));
     }
 
-    private static String log(Limited container) {
-        Running.Finished logs = docker("logs", container.id());
-        return logs.stdout() + logs.stderr();
-    }
-
-    private static String row(String name, Limited container) {
-        List<String> cgroup = docker("exec", container.id(), "sh", "-c", READ_CGROUP)
-                .stdout()
-                .lines()
-                .toList();
-        long peak = Long.parseLong(cgroup.get(0)) >> 20;
-        return "| %s | %d MiB | %d MiB | %s |\n".formatted(name, container.megabytes(), peak, cgroup.get(1));
-    }
-
-    private static Running.Finished docker(Object... words) {
-        return Command.of("docker", words).run().exits(0);
+    private static String row(String name, Container container) {
+        long peak = Long.parseLong(container.shell(READ_PEAK)) >> 20;
+        return "| %s | %d MiB | %d MiB | %d |\n"
+                .formatted(name, container.megabytes(), peak, container.killedForMemory());
     }
 
     @Override
     public void close() {
-        containers.forEach(id -> docker("rm", "--force", "--volumes", id));
+        containers.close();
         ec2.close();
     }
 }

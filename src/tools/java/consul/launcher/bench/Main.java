@@ -20,6 +20,9 @@ public final class Main {
     private static final List<String> PARTS =
             List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet", "state");
 
+    /// The image that `bin/bench` builds.
+    private static final String IMAGE = "consul-launcher-bench";
+
     /// Each round of `join` takes a minute.
     private static final int MAX_JOIN_ROUNDS = 5;
 
@@ -46,7 +49,8 @@ public final class Main {
             System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS]");
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
             System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of an hour");
-            System.err.println("  limits   containers with the examples' memory limits; four minutes");
+            System.err.println(
+                    "  limits   containers with the examples' memory limits, and with small ones; 15 minutes");
             System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
             System.err.println("  join     until a client that starts before its servers can write; five minutes");
@@ -61,7 +65,9 @@ public final class Main {
             String text = switch (part) {
                 case "start" -> new Starts(launcher, consul, directory).measure(rounds);
                 case "memory" -> Memory.measure(launcher, consul, directory, idle);
-                case "limits" -> Limits.measure("consul-launcher-bench");
+                case "limits" ->
+                    Limits.measure(IMAGE) + "\n"
+                            + new SmallLimits(IMAGE, consul, Path.of(args[2]), directory).measure();
                 case "scale" -> new Scale(launcher, directory).measure();
                 case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
                 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
