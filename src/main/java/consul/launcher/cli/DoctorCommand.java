@@ -53,7 +53,9 @@ final class DoctorCommand {
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
         }
-        List<List<String>> running = AgentLocator.running(context);
+        // Each check must describe the same agent.
+        List<List<String>> running =
+                AgentLocator.running(context).stream().limit(1).toList();
         List<String> arguments = agentArguments(words, running);
 
         Identity identity = new MetadataExam(context.settings().metadata(), identityRule(arguments), report).run();

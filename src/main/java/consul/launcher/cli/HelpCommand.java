@@ -63,7 +63,9 @@ final class HelpCommand implements Callable<Integer> {
         CommandLine all = CommandParser.of(new Overview());
         all.addSubcommand(unparsed("run", "ARGS…", "Run Consul as docker-entrypoint.sh does, plus what EC2 knows."));
         all.addSubcommand(unparsed(
-                "plan", "ARGS… [--json]", "Print what run would do, and where each flag comes from. Changes nothing."));
+                "plan",
+                "[ARGS…] [--json]",
+                "Print what run would do, and where each flag comes from. Changes nothing."));
         all.addSubcommand(CommandParser.of(new HealthCommand(context)));
         all.addSubcommand(CommandParser.of(new ReadyCommand(context)));
         all.addSubcommand(CommandParser.of(new WaitCommand(context)));

@@ -7,6 +7,7 @@ import consul.launcher.common.log.UrlMasker;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
+import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
@@ -15,9 +16,10 @@ import consul.launcher.watch.protection.Protections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
-/// `plan ARGS… [--json]`: prints what `run` would do, with secrets masked, and changes nothing.
+/// `plan [ARGS…] [--json]`: prints what `run` would do, with secrets masked, and changes nothing.
 record PlanCommand(LauncherContext context) {
 
     private static final String JSON = "--json";
@@ -53,9 +55,21 @@ record PlanCommand(LauncherContext context) {
     /// A problem ends this command with the same messages and exit code as `run`. So does an invalid value that only
     /// turns a configured feature off, because `plan` is meant as the check before a deployment.
     private int show(List<String> arguments, Function<LaunchPlan, String> format) {
-        LaunchPlan plan = new LaunchPlanner(context).plan(arguments).orThrow();
+        List<String> command = arguments.isEmpty() ? commandOfRunningAgent() : arguments;
+        LaunchPlan plan = new LaunchPlanner(context).plan(command).orThrow();
         LaunchException.throwIfAny(plan.faults());
         return context.print(format.apply(plan));
+    }
+
+    /// Without such an agent the command is empty, for which `run` starts plain `consul`.
+    private List<String> commandOfRunningAgent() {
+        Optional<List<String>> command = AgentLocator.process(context).map(AgentLocator::commandOf);
+        if (command.isEmpty()) {
+            context.log()
+                    .info("no arguments are given, and no single agent runs here: for a server's plan use"
+                            + " consul-launcher plan agent -server");
+        }
+        return command.orElse(List.of());
     }
 
     private static String text(LaunchPlan plan) {

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.ConsulApiSettings;
@@ -88,10 +89,7 @@ final class StatusSurvey {
         boolean isServer = setup.agent().isServer() && !answers.isFromClientWithoutAccess();
         return new ClusterStatus(
                 vitals,
-                ServerTable.of(
-                        answers,
-                        leaderAddress,
-                        settings.agent().bootstrapExpect().orElse(0)),
+                ServerTable.of(answers, leaderAddress, expectedServers()),
                 answers.members().toOptional().map(StatusSurvey::clients),
                 states,
                 settings.recovery().mode() != RecoveryMode.OFF && isServer,
@@ -99,6 +97,12 @@ final class StatusSurvey {
                 hasFailed ? Optional.of(leader.describe()) : Optional.empty(),
                 late,
                 otherCluster.join());
+    }
+
+    private int expectedServers() {
+        return setup.agent().role() == AgentRole.DEV
+                ? 1
+                : settings.agent().bootstrapExpect().orElse(0);
     }
 
     private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe) {

@@ -49,7 +49,7 @@ final class CommandParserTest {
             wait -timeout 1ms -- app --help | 1  | not ready after 0 s
             version more --words            | 0  | consul-launcher development
             help nothing --at-all           | 0  | usage: consul-launcher COMMAND
-            help plan                       | 0  | usage: consul-launcher plan ARGS… [--json]
+            help plan                       | 0  | usage: consul-launcher plan [ARGS…] [--json]
             snapshot                        | 64 | usage: consul-launcher snapshot
             snapshot save --json            | 64 | unknown argument '--json'
             snapshot --yes list             | 64 | unknown argument '--yes'

@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,6 +49,22 @@ final class StatusConsulIT {
             survivor.kill();
             String silent = cluster.ask(survivor, "status").exits(2).stdout();
             assertTrue(silent.contains("leader       unknown"), silent);
+        }
+    }
+
+    @Test
+    void findsNothingToDoOnTheOneServerThatIsExpected(@TempDir Path directory) {
+        String address = "127.0.178.21";
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
+            var spec = LocalAgent.Spec.server("i-0aa00000000000021", address);
+            LocalAgent server = cluster.start(spec, Map.of("CONSUL_METADATA", "none"));
+            cluster.awaitVoter(server);
+
+            String text = cluster.ask(server, "status").stdout();
+
+            // The disk of the machine that runs the test may be nearly full.
+            assertTrue(text.contains("leader       yes"), text);
+            assertFalse(text.contains("no-tolerance") || text.contains("not-working"), text);
         }
     }
 

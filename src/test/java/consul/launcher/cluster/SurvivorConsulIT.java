@@ -66,9 +66,9 @@ final class SurvivorConsulIT extends WithTaggedServers {
         servers.subList(1, 3).forEach(server -> lose(server, "terminate"));
 
         LocalAgent survivor = startServer(1);
-        survivor.awaitLog("By hand: ");
+        survivor.awaitLog("consul-launcher recovery apply ");
 
-        assertTrue(survivor.log().contains("no: a snapshot is newer than the voter's log"), survivor::logTail);
+        assertTrue(survivor.log().contains("by itself: a snapshot is newer than the voter's log"), survivor::logTail);
         assertEquals(Optional.empty(), survivor.leader());
         cluster.ask(survivor, "recovery", "apply", "--yes", named("recovery apply", survivor))
                 .exits(0);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// `recovery apply` while a new server's instance runs no task, so that the recovery plan is withdrawn.
 @Tag("nightly")
 final class WithdrawnPlanConsulIT extends WithTaggedServers {
-    private static final String ADVICE = "By hand: consul-launcher recovery apply ";
+    private static final String ADVICE = "consul-launcher recovery apply ";
 
     @Test
     void appliesTheSamePlanOnceTheNewServerAnswers() {

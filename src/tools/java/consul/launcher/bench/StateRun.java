@@ -122,7 +122,7 @@ final class StateRun {
         LocalAgent second = cluster.agent(BY_LAUNCHER.id());
         await("its vote", () -> cluster.ask(second, "ready", "--voter").exitCode() == 0);
         terminate(BY_LAUNCHER);
-        survivor.awaitLog("By hand: consul-launcher recovery apply ");
+        survivor.awaitLog("consul-launcher recovery apply ");
         return seconds(() -> {
             runLauncher(survivor, "recovery", "apply", "--yes");
             awaitState(survivor);

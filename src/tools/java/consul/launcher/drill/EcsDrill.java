@@ -130,7 +130,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
     }
 
     private void recoverByHand(LocalAgent survivor) {
-        stage.awaitLog(survivor, "By hand: consul-launcher recovery apply ");
+        stage.awaitLog(survivor, "consul-launcher recovery apply ");
         stage.cluster()
                 .ask(survivor, "recovery", "apply", Scenario.planOf(survivor), "--yes")
                 .exits(0);

@@ -36,6 +36,10 @@ final class HistoryDrill {
     /// Between two writes of a thread, and two polls: many histories share the processors.
     private static final Duration PACE = Duration.ofMillis(500);
 
+    /// The second wording is that of releases up to 0.5.0.
+    private static final Pattern WAITS_FOR_PERSON =
+            Pattern.compile("won't apply this plan by itself|By the launcher itself: no");
+
     private static final Pattern OUTDATED = Pattern.compile("Next: terminate (i-\\w+)");
 
     private final Stage stage;
@@ -206,7 +210,7 @@ final class HistoryDrill {
     private void followAdvice(HistoryFaults hands) {
         for (LocalAgent server : stage.servers()) {
             Running.Finished advice = stage.cluster().ask(server, "recovery", "plan");
-            if (advice.stdout().contains("By the launcher itself: no")) {
+            if (WAITS_FOR_PERSON.matcher(advice.stdout()).find()) {
                 stepsOfPerson.add("applies a plan");
                 Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
                 stage.note("a person applies the plan on " + server + ", with exit code " + said.exitCode());

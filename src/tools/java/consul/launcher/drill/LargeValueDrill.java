@@ -60,7 +60,7 @@ final class LargeValueDrill {
 
     private void byHand(LocalAgent survivor) {
         writeAndLoseOthers(survivor, "by-hand");
-        stage.awaitLog(survivor, "By hand: consul-launcher recovery apply ");
+        stage.awaitLog(survivor, "consul-launcher recovery apply ");
         Running.Finished said = stage.cluster().ask(survivor, "recovery", "apply", "--yes");
         Stage.require(said.exitCode() == 0, "recovery apply on " + survivor + " succeeds: " + said);
         replaceOthers(survivor, "by-hand");

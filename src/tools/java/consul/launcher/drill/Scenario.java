@@ -395,8 +395,8 @@ enum Scenario {
         LocalAgent one = stage.servers().get(0);
         LocalAgent other = stage.servers().get(1);
         lose(stage, stage.servers().subList(2, 5));
-        stage.awaitLog(one, "By hand: consul-launcher recovery apply ");
-        stage.awaitLog(other, "By hand: consul-launcher recovery apply ");
+        stage.awaitLog(one, "consul-launcher recovery apply ");
+        stage.awaitLog(other, "consul-launcher recovery apply ");
         String plan = planOf(one);
         Stage.require(plan.equals(planOf(other)), "both have the plan " + plan);
         requireNothingApplied(stage);

@@ -73,7 +73,7 @@ record UntidyDrill(Stage stage) {
     }
 
     private void acceptLoss(LocalAgent survivor) {
-        stage.awaitLog(survivor, "By hand: consul-launcher recovery apply ");
+        stage.awaitLog(survivor, "consul-launcher recovery apply ");
         stage.cluster().ask(survivor, "recovery", "apply", "--yes").exits(1);
         Stage.require(stage.applied() == 0, "neither auto nor --yes alone applies the plan");
         String loss = "--accept-loss=" + statedLoss(survivor) + "s";

@@ -61,13 +61,20 @@ public record Member(String name, String address, int port, Status status, Map<S
         return count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
     }
 
-    /// The expected number of servers minus those that are alive; 0 if ACLs hide all servers.
+    /// The highest number of servers that this agent or a live server expects.
     ///
     /// @param ownSize the expected number by this agent's own settings, or 0. The other servers may not report one
+    public static int clusterSize(List<Member> members, int ownSize) {
+        return members.stream()
+                .filter(Member::isLiveServer)
+                .mapToInt(Member::expectedServers)
+                .reduce(ownSize, Math::max);
+    }
+
+    /// The expected number of servers minus those that are alive; 0 if ACLs hide all servers.
     public static int missingServers(List<Member> members, int ownSize) {
-        List<Member> alive = members.stream().filter(Member::isLiveServer).toList();
-        int expected = alive.stream().mapToInt(Member::expectedServers).reduce(ownSize, Math::max);
-        return alive.isEmpty() ? 0 : Math.max(0, expected - alive.size());
+        int alive = (int) members.stream().filter(Member::isLiveServer).count();
+        return alive == 0 ? 0 : Math.max(0, clusterSize(members, ownSize) - alive);
     }
 
     /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.

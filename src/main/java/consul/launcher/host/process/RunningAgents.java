@@ -14,6 +14,7 @@ public final class RunningAgents {
 
     private static final String LAUNCHER_MAIN = "consul.launcher.cli.Main";
     private static final String PARENT = "PPid:";
+    private static final String ADDRESSES = "net/fib_trie";
 
     private RunningAgents() {}
 
@@ -34,12 +35,38 @@ public final class RunningAgents {
 
         /// Whether a launcher is among its ancestors.
         public boolean isSupervised() {
-            for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
-                if (commandLine(above.get().resolve("cmdline")).contains(LAUNCHER_MAIN)) {
-                    return true;
+            return commandLinesAbove().stream().anyMatch(words -> words.contains(LAUNCHER_MAIN));
+        }
+
+        /// The arguments of the `consul-launcher run` that has started it. Empty if no ancestor shows them, as in exec
+        /// mode without an init.
+        public Optional<List<String>> argumentsOfRun() {
+            for (List<String> words : commandLinesAbove()) {
+                int run = words.indexOf("run");
+                if (run > 0 && isLauncher(words.get(run - 1))) {
+                    return Optional.of(words.subList(run + 1, words.size()));
                 }
             }
-            return false;
+            return Optional.empty();
+        }
+
+        /// Whether it is in this process's network namespace; true if that can't be told. The namespaces' addresses are
+        /// compared, since the link `ns/net` of another user's process can't be read.
+        public boolean isInThisNetwork() {
+            try {
+                return Files.mismatch(process.resolve(ADDRESSES), process.resolveSibling("self/" + ADDRESSES)) < 0;
+            } catch (IOException e) {
+                return true;
+            }
+        }
+
+        /// The parent's first.
+        private List<List<String>> commandLinesAbove() {
+            List<List<String>> lines = new ArrayList<>();
+            for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
+                lines.add(commandLine(above.get().resolve("cmdline")));
+            }
+            return lines;
         }
 
         private Path asAgentSeesIt(Path path) {
@@ -105,6 +132,10 @@ public final class RunningAgents {
 
     private static boolean isProcess(Path entry) {
         return Character.isDigit(String.valueOf(entry.getFileName()).charAt(0));
+    }
+
+    private static boolean isLauncher(String program) {
+        return program.equals(LAUNCHER_MAIN) || program.endsWith("consul-launcher");
     }
 
     private static boolean isAgent(List<String> words) {

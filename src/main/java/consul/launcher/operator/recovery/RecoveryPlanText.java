@@ -3,15 +3,15 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.recovery.RecoveryPlan.DeadServer;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A plan in words, for the log, the audit log and `recovery plan`.
 record RecoveryPlanText(RecoveryPlan plan) {
-
-    private static final String ADVISE = "no: CONSUL_QUORUM_RECOVERY is advise";
 
     String headline() {
         long deadVoters =
@@ -27,7 +27,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
     }
 
     String full() {
-        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), whoApplies());
+        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), nextStep());
     }
 
     private String dead() {
@@ -60,48 +60,67 @@ record RecoveryPlanText(RecoveryPlan plan) {
         RaftStats log = plan.voter().raft();
         long uncommitted = Math.max(0, log.lastIndex() - log.commitIndex());
         return "Loss: " + plan.loss().text() + "\nThe voter's whole log becomes valid, with " + uncommitted
-                + " entries at its end that are not known to have been acknowledged\n" + newerSnapshot();
-    }
-
-    private String newerSnapshot() {
-        if (plan.newerSnapshot().isEmpty()) {
-            return "";
-        }
-        String name = plan.newerSnapshot().get();
-        return "The snapshot " + name + " has writes that the voter's log lacks. To keep them, apply the plan, and then"
-                + " run at once: consul-launcher snapshot restore " + name + "\n";
+                + " entries at its end that are not known to have been acknowledged\n";
     }
 
     private String steps() {
         String data = plan.facts().data().path();
         String peers = plan.peersJson().indent(4).stripTrailing();
         return """
-                On %s:
-                  stop Consul
-                  check the cluster again, and go on only if the plan is the same
-                  copy %s/raft to %s
-                  write %s:
+                What the launcher on %s does when the plan is applied
+                  it stops Consul
+                  it checks the cluster again, and goes on only if the plan is the same
+                  it copies %s/raft to %s
+                  it writes %s:
                 %s
-                  start Consul, wait for a leader and for this configuration
+                  it starts Consul, and waits for a leader and for this configuration
                 """.formatted(plan.voter().name(), data, plan.backupDirectory(), plan.peersFile(), peers);
     }
 
-    private String whoApplies() {
-        String byHand = plan.command() + " on " + plan.voter().name();
-        if (plan.excessLoss().isPresent()) {
-            byHand += ", which asks you to accept that loss";
+    /// Who applies the plan. Each command stands alone on its line, so that it can be pasted.
+    private String nextStep() {
+        String voter = plan.voter().name();
+        if (!hasLauncher()) {
+            return """
+                    No launcher applies this plan: %s has none that knows its instance. First run this there:
+                      consul snapshot save -stale FILE
+                    Then start that server with the launcher, or recover it by hand: see %s
+                    """.formatted(voter, Docs.page("recovery.md#without-a-launcher"));
         }
-        return "By the launcher itself: %s\nBy hand: %s\n".formatted(byLauncher(), byHand) + nextStep();
+        String question = plan.excessLoss().isPresent() ? "accept that loss" : "confirm";
+        return """
+                %s
+                To apply it yourself, run this in the Consul container on %s. It asks you to %s:
+                  %s
+                """.formatted(whoApplies(), voter, question, plan.command()) + restoreOfNewerSnapshot();
     }
 
-    /// An empty string if a launcher applies the plan, or if none can.
-    private String nextStep() {
-        return needsCommand() && hasLauncher() ? "Next step: run that command. There is no leader until you do\n" : "";
+    private String whoApplies() {
+        Optional<String> reason = reasonToWait();
+        if (reason.isPresent()) {
+            return "The launcher won't apply this plan by itself: " + reason.get()
+                    + "\nThere is no leader until you apply it";
+        }
+        if (plan.isVoterHere()) {
+            return "The launcher applies this plan by itself, since CONSUL_QUORUM_RECOVERY is auto";
+        }
+        return "With CONSUL_QUORUM_RECOVERY=auto, the launcher on "
+                + plan.voter().name() + " applies this plan by itself. This server then follows it";
+    }
+
+    private String restoreOfNewerSnapshot() {
+        if (plan.newerSnapshot().isEmpty()) {
+            return "";
+        }
+        return """
+                The snapshot %1$s has writes that the voter's log lacks. To keep them, run this there right afterwards:
+                  consul-launcher snapshot restore %1$s
+                """.formatted(plan.newerSnapshot().get());
     }
 
     /// Whether the voter's launcher applies the plan without a person, as far as this server can tell.
     boolean isLeftToLauncher() {
-        return hasLauncher() && !needsCommand();
+        return hasLauncher() && reasonToWait().isEmpty();
     }
 
     /// What follows the headline of such a plan in the log.
@@ -110,38 +129,26 @@ record RecoveryPlanText(RecoveryPlan plan) {
             return "the launcher applies this plan by itself, and keeps its details in "
                     + plan.facts().data().path() + "/" + LauncherFiles.AUDIT;
         }
-        return "waiting for this plan to be applied " + byLauncher();
-    }
-
-    private boolean needsCommand() {
-        return !isModeAuto()
-                || plan.newerSnapshot().isPresent()
-                || (plan.isVoterHere() && !plan.byHand().isEmpty());
+        return "waiting for this plan to be applied in mode auto by the launcher of "
+                + plan.voter().name() + "; this server then follows it";
     }
 
     private boolean hasLauncher() {
         return InstanceId.isOne(plan.voter().name());
     }
 
-    private boolean isModeAuto() {
-        return plan.facts().settings().mode() == RecoveryMode.AUTO;
-    }
-
-    private String byLauncher() {
-        String voter = plan.voter().name();
-        if (!hasLauncher()) {
-            return "no: " + voter + " has no launcher that knows its instance; run consul snapshot save"
-                    + " -stale FILE there, then give it one or take these steps yourself";
-        }
+    /// Why the voter's launcher waits for a person; empty if it doesn't, as far as this server can tell.
+    private Optional<String> reasonToWait() {
         if (plan.newerSnapshot().isPresent()) {
-            return "no: a snapshot is newer than the voter's log";
+            return Optional.of("a snapshot is newer than the voter's log");
         }
-        if (!plan.isVoterHere()) {
-            return isModeAuto() ? "in mode auto by the launcher of " + voter + "; this server then follows it" : ADVISE;
+        if (plan.isVoterHere() && !plan.byHand().isEmpty()) {
+            return Optional.of(plan.byHand().stream().map(reason -> reason.text).collect(Collectors.joining("; ")));
         }
-        if (plan.byHand().isEmpty()) {
-            return isModeAuto() ? "yes, in mode auto" : ADVISE + " (auto would apply this plan)";
+        if (plan.facts().settings().mode() == RecoveryMode.AUTO) {
+            return Optional.empty();
         }
-        return "no: " + plan.byHand().stream().map(reason -> reason.text).collect(Collectors.joining("; "));
+        String withAuto = plan.isVoterHere() ? " (with auto it would)" : "";
+        return Optional.of("CONSUL_QUORUM_RECOVERY is advise" + withAuto);
     }
 }

@@ -13,11 +13,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the running agent and its data, for commands such as `ready` and `recovery`.
 ///
-/// A command refers to the agent that uses `CONSUL_DATA_DIR`, or if there is none, to any agent that runs here. There
-/// can be several: a container that shares the host's PID namespace also sees the agents of other containers.
+/// A command refers to the agent that uses `CONSUL_DATA_DIR`, or if there is none, to any agent in the command's
+/// network
+/// namespace. There can be several: a host's PID namespace also has the agents of its containers.
 public final class AgentLocator {
 
     private AgentLocator() {}
@@ -48,6 +50,13 @@ public final class AgentLocator {
                 .toList();
     }
 
+    /// The container's command that has started the agent. If that isn't known, it has all of Consul's arguments.
+    public static List<String> commandOf(Agent agent) {
+        return agent.argumentsOfRun()
+                .orElseGet(() -> Stream.concat(Stream.of("agent"), agent.arguments().stream())
+                        .toList());
+    }
+
     /// The process of the agent that the command refers to; empty if there is none, or more than one.
     public static Optional<Agent> process(LauncherContext context) {
         List<Agent> agents = candidates(configured(context), context.proc());
@@ -75,7 +84,7 @@ public final class AgentLocator {
         List<Agent> all = RunningAgents.all(proc);
         List<Agent> own =
                 all.stream().filter(agent -> ApiLocator.uses(agent, configured)).toList();
-        return own.isEmpty() ? all : own;
+        return own.isEmpty() ? all.stream().filter(Agent::isInThisNetwork).toList() : own;
     }
 
     private static Path configured(LauncherContext context) {

@@ -178,6 +178,9 @@ public record ClusterStatus(
     }
 
     private Optional<Finding> ofTolerance() {
+        if (servers.isSingleServer()) {
+            return Optional.empty();
+        }
         return whyNothingMayFail().or(this::whyNoZoneMayFail).map(text -> warning(text, "no-tolerance"));
     }
 

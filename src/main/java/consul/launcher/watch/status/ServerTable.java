@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The servers of a cluster, from gossip and from their own answers. Needs no leader.
-public record ServerTable(List<Row> rows) {
+///
+/// @param expected how many servers the cluster is meant to have; 0 if that isn't known
+public record ServerTable(List<Row> rows, int expected) {
 
     public enum Vote {
         LEADER,
@@ -54,7 +56,7 @@ public record ServerTable(List<Row> rows) {
     /// is still a voter, or while the cluster lacks a server: without `min_quorum`, autopilot makes a failed server
     /// leave within seconds.
     ///
-    /// @param size see [Member#missingServers]
+    /// @param size the expected number of servers by this agent's own settings, or 0
     /// @param leader the raft address of the local agent's leader; an empty string if none is known
     public static ServerTable of(ServerAnswers answers, String leader, int size) {
         List<Member> members = answers.knownMembers();
@@ -86,7 +88,7 @@ public record ServerTable(List<Row> rows) {
             rows.add(rowWithoutGossip(voter, answer, vote, longest));
         }
         rows.sort(Comparator.comparing(Row::name));
-        return new ServerTable(rows);
+        return new ServerTable(rows, Member.clusterSize(members, size));
     }
 
     /// Another cluster's log says nothing about the votes and the lag in this one.
@@ -137,6 +139,11 @@ public record ServerTable(List<Row> rows) {
 
     private static long lag(AgentReport report, long longest) {
         return Math.max(0, longest - report.raft().lastIndex());
+    }
+
+    /// Whether the cluster is meant to have one server, and has no other.
+    boolean isSingleServer() {
+        return expected == 1 && rows.size() == 1;
     }
 
     /// Whether all voters are alive in gossip, and each has answered or is only late.

@@ -146,7 +146,7 @@ class InvariantsTest {
         RecoveryPlan plan =
                 Scene.drill().dead("f").owner(Optional.of(instance("f"))).plan();
         assertEquals(Set.of(ByHand.FOREIGN_DISK), plan.byHand());
-        assertTrue(plan.text().contains("no: the data directory was written by another instance"), plan.text());
+        assertTrue(plan.text().contains("by itself: the data directory was written by another instance"), plan.text());
         assertEquals(
                 Set.of(ByHand.OWNER_UNKNOWN),
                 Scene.drill().owner(Optional.empty()).plan().byHand());

@@ -178,7 +178,7 @@ final class QuorumTaskTest {
         it.poll(launcher, 120);
         String decided = status.current(OutageReport.read(it.files));
         assertTrue(decided.contains("\nthere has been no leader for 3 s, since " + lost + "\n"), decided);
-        assertTrue(decided.contains("By hand: consul-launcher recovery apply "), decided);
+        assertTrue(decided.contains("consul-launcher recovery apply "), decided);
     }
 
     @Test
@@ -187,7 +187,7 @@ final class QuorumTaskTest {
         InProcessLauncher launcher = lost();
         it.poll(launcher, 120);
         assertEquals(List.of(), it.did);
-        assertEquals(1, it.said.count("By hand: "), it.said::toString);
+        assertEquals(1, it.said.count("consul-launcher recovery apply "), it.said::toString);
         String planned = it.planned().orElseThrow();
 
         it.files.write(LauncherFiles.ORDER, "0123456789ab");

@@ -40,7 +40,7 @@ final class RecoveryLogTest {
         recover();
 
         assertEquals(2, it.said.count("[WARN]"), it.said::toString);
-        assertNotLogged("By hand", "peers.json");
+        assertNotLogged("recovery apply", "peers.json");
         assertTrue(it.read("launcher/audit.log").contains("peers.json"));
     }
 

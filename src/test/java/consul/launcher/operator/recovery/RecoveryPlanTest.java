@@ -34,18 +34,19 @@ class RecoveryPlanTest {
                 which writes are lost only if the dead servers went on without this one
                 The voter's whole log becomes valid, with 0 entries at its end that are not known to have been acknowledged
 
-                On i-0000000c:
-                  stop Consul
-                  check the cluster again, and go on only if the plan is the same
-                  copy /consul/data/raft to /consul/data/raft-before-HASH
-                  write /consul/data/raft/peers.json:
+                What the launcher on i-0000000c does when the plan is applied
+                  it stops Consul
+                  it checks the cluster again, and goes on only if the plan is the same
+                  it copies /consul/data/raft to /consul/data/raft-before-HASH
+                  it writes /consul/data/raft/peers.json:
                     [
                       {"id": "id-c", "address": "10.0.0.12:8300", "non_voter": false}
                     ]
-                  start Consul, wait for a leader and for this configuration
+                  it starts Consul, and waits for a leader and for this configuration
 
-                By the launcher itself: yes, in mode auto
-                By hand: consul-launcher recovery apply HASH on i-0000000c
+                The launcher applies this plan by itself, since CONSUL_QUORUM_RECOVERY is auto
+                To apply it yourself, run this in the Consul container on i-0000000c. It asks you to confirm:
+                  consul-launcher recovery apply HASH
                 """;
         assertEquals(expected.replace("HASH", plan.hash()), plan.text());
     }
@@ -84,9 +85,10 @@ class RecoveryPlanTest {
                 .settings(it -> new RecoverySettings(RecoveryMode.ADVISE, it.confirmation(), it.maxLoss(), it.tag()))
                 .plan();
         assertTrue(plan.text().endsWith("""
-                By the launcher itself: no: CONSUL_QUORUM_RECOVERY is advise (auto would apply this plan)
-                By hand: %s on i-0000000c
-                Next step: run that command. There is no leader until you do
+                The launcher won't apply this plan by itself: CONSUL_QUORUM_RECOVERY is advise (with auto it would)
+                There is no leader until you apply it
+                To apply it yourself, run this in the Consul container on i-0000000c. It asks you to confirm:
+                  %s
                 """.formatted(plan.command())), plan.text());
     }
 
@@ -112,8 +114,9 @@ class RecoveryPlanTest {
                 .survivor("d", 6, 9)
                 .plan();
         assertTrue(plan.text().endsWith("""
-                By the launcher itself: in mode auto by the launcher of i-0000000d; this server then follows it
-                By hand: %s on i-0000000d
+                the launcher on i-0000000d applies this plan by itself. This server then follows it
+                To apply it yourself, run this in the Consul container on i-0000000d. It asks you to confirm:
+                  %s
                 """.formatted(plan.command())), plan.text());
     }
 

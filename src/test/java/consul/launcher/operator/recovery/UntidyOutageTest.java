@@ -108,7 +108,7 @@ final class UntidyOutageTest {
         InProcessLauncher advising = it.calm(it.launcher());
         it.disk.unwritable.add(LauncherFiles.REPORT);
         it.lose();
-        assertTrue(it.pollUntil(advising, () -> it.said.has("By hand: ")), it.said::toString);
+        assertTrue(it.pollUntil(advising, () -> it.said.has("consul-launcher recovery apply ")), it.said::toString);
 
         it.disk.unwritable.clear();
 

@@ -160,7 +160,7 @@ final class ClusterFindingsTest {
                 excessMinQuorum);
         return new ClusterStatus(
                 facts,
-                new ServerTable(servers),
+                new ServerTable(servers, 3),
                 clients,
                 new Protections(states),
                 true,

@@ -54,7 +54,7 @@ final class ClusterStatusTest {
                 Optional.ofNullable(disk),
                 Optional.empty());
         var servers = new ServerTable(
-                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3);
 
         var status = status(facts, servers, GOOD);
 
@@ -102,7 +102,7 @@ final class ClusterStatusTest {
         var facts = new AlarmFacts(
                 true, false, Optional.of(1), Optional.empty(), Optional.empty(), Optional.of(10), Optional.empty());
         var servers = new ServerTable(
-                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList());
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3);
         var status = status(facts, servers, recovery);
         return status.findings().stream().map(ClusterStatus.Finding::text).toList();
     }
