@@ -5,6 +5,7 @@ import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.time.Duration;
 import java.util.List;
@@ -59,12 +60,12 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
     /// With host networking all applications count as one API client for Consul, and each blocking query holds a
     /// connection.
     List<Flag> maxConnections() {
-        Optional<Integer> limit = agent.variables().maxConnections();
+        Optional<Integer> limit = agent.variables().value(Variables.CONSUL_MAX_CONNS_PER_CLIENT);
         if (limit.isEmpty()) {
             return List.of();
         }
         String setting = "limits{http_max_conns_per_client=" + limit.get() + "}";
-        return List.of(Flag.of(Origin.variable(AgentSettings.MAX_CONNECTIONS), "-hcl=" + setting));
+        return List.of(Flag.of(Variables.CONSUL_MAX_CONNS_PER_CLIENT.origin(), "-hcl=" + setting));
     }
 
     /// Since Consul 2.0.4 a server closes an RPC stream that is idle for as long as its handshake timeout, and a write
@@ -79,15 +80,16 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
 
     /// Consul refuses to start with this key on a server, and before 1.9.
     List<Flag> reconnectTimeout() {
-        Optional<Duration> timeout = agent.variables().reconnectTimeout();
+        Optional<Duration> timeout = agent.variables().value(Variables.CONSUL_RECONNECT_TIMEOUT);
         if (timeout.isEmpty()) {
             return List.of();
         }
         if (agent.mayBeServer() || host.version().get().isBefore(1, 9)) {
-            diagnostics.note(AgentSettings.RECONNECT_TIMEOUT + " not used: it needs a client of Consul 1.9 or newer");
+            diagnostics.note(
+                    Variables.CONSUL_RECONNECT_TIMEOUT + " not used: it needs a client of Consul 1.9 or newer");
             return List.of();
         }
         String setting = "advertise_reconnect_timeout=\"" + timeout.get().toSeconds() + "s\"";
-        return List.of(Flag.of(Origin.variable(AgentSettings.RECONNECT_TIMEOUT), "-hcl=" + setting));
+        return List.of(Flag.of(Variables.CONSUL_RECONNECT_TIMEOUT.origin(), "-hcl=" + setting));
     }
 }

@@ -3,6 +3,7 @@ package consul.launcher.agent.command;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.LeaveMode;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -54,12 +55,12 @@ record RoleFlags(AgentDefinition agent) {
     }
 
     List<Flag> raftMultiplier() {
-        Optional<Integer> multiplier = agent.variables().raftMultiplier();
+        Optional<Integer> multiplier = agent.variables().value(Variables.CONSUL_RAFT_MULTIPLIER);
         if (multiplier.isEmpty() || !agent.isServer()) {
             return List.of();
         }
         String setting = "performance{raft_multiplier=" + multiplier.get() + "}";
-        return List.of(Flag.of(Origin.variable(AgentSettings.RAFT_MULTIPLIER), "-hcl=" + setting));
+        return List.of(Flag.of(Variables.CONSUL_RAFT_MULTIPLIER.origin(), "-hcl=" + setting));
     }
 
     /// By default a client leaves on SIGTERM and a server stays a member. The option has no flag, so it is set with

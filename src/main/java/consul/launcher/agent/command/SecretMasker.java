@@ -2,11 +2,13 @@ package consul.launcher.agent.command;
 
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Masks the secrets in a command line. Gossip keys, `-hcl` fragments, tokens, passwords and cloud credentials are
 /// replaced by `***`, both as separate arguments and inside longer ones, such as a shell script. In doubt it masks too
@@ -20,17 +22,8 @@ public final class SecretMasker {
     private static final String QUOTED = " *(?:\"(?:\\\\.|[^\"\\\\])*+\"?|'(?:\\\\.|[^'\\\\])*+'?)";
     private static final String VALUE = "(?:" + QUOTED + "|(?: *\\S*))";
 
-    /// The texts of the `-hcl` flags that the launcher derives, which hold no secret.
-    private static final String OWN_HCL = "leave_on_terminate=(?:true|false)|dns_config[{]use_cache=true[}]"
-            + "|limits[{]http_max_conns_per_client=[0-9]++[}]|autopilot[{]min_quorum=[0-9]++[}]"
-            + "|performance[{]raft_multiplier=[0-9]++[}]|bootstrap_expect=0"
-            + "|limits[{]rpc_handshake_timeout=\"0s\"[}]|dns_config[{]cache_max_age=\"1s\"[}]"
-            + "|(?:discovery_max_stale|advertise_reconnect_timeout)=\"[0-9]++[hs]\"";
-
-    private static final String HCL = "hcl(?!.(?:" + OWN_HCL + ")$)";
-
     /// A flag that takes a secret, with or without `=value`.
-    private static final Pattern FLAG = pattern("(--?(?:encrypt|" + HCL + "|[^=]*" + SECRET + "[^=]*))(=.*)?");
+    private static final Pattern FLAG = pattern("(--?(?:encrypt|hcl|[^=]*" + SECRET + "[^=]*))(=.*)?");
 
     private static final String KEY = "[^\\s=:\"',;{]";
 
@@ -43,7 +36,7 @@ public final class SecretMasker {
     /// Secrets inside a longer word. Group 1 is the text before the secret.
     private static final List<Pattern> INSIDE = List.of(
             // -hcl with its text, which without quotes runs to the end of the word.
-            pattern("(?<![^\\s\"'=])(--?" + HCL + "[\\s=])(?:" + QUOTED + "|.*)"),
+            pattern("(?<![^\\s\"'=])(--?hcl[\\s=])(?:" + QUOTED + "|.*)"),
             // A flag such as -encrypt or -token, with its value.
             pattern("(?<![^\\s\"'=])(" + SECRET_FLAG + "[\"']*+[\\s=])" + VALUE),
             // name=value or name: value, quoted or not, where the name suggests a secret.
@@ -56,9 +49,13 @@ public final class SecretMasker {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     }
 
-    /// The same flags, masked.
+    /// The same flags, masked. An `-hcl` text that the launcher has derived is kept, unless it may hold a secret.
     public static List<Flag> flags(List<Flag> flags) {
-        return flags(flags, SecretMasker::words);
+        List<Flag> ofUser = flags(flags, SecretMasker::words);
+        List<Flag> derived = flagsForPrograms(flags);
+        return IntStream.range(0, flags.size())
+                .mapToObj(i -> (flags.get(i).origin().kind() == Origin.Kind.ARGUMENT ? ofUser : derived).get(i))
+                .toList();
     }
 
     /// The same flags, masked as by [#wordsForPrograms].

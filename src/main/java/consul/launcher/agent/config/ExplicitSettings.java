@@ -2,6 +2,7 @@ package consul.launcher.agent.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.host.container.GeneratedConfig;
 import java.nio.file.Path;
@@ -221,8 +222,12 @@ public final class ExplicitSettings {
         if (variable.equals(AgentSettings.BOOTSTRAP_EXPECT)) {
             return find(ConsulOption.BOOTSTRAP_EXPECT).or(this::bootstrap);
         }
-        List<String> joinVariables =
-                List.of(AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE, AgentSettings.RETRY_JOIN, AgentSettings.REGION);
+        List<String> joinVariables = List.of(
+                AgentSettings.TAG_KEY,
+                AgentSettings.TAG_VALUE,
+                AgentSettings.RETRY_JOIN,
+                AgentSettings.REGION,
+                Variables.AWS_DEFAULT_REGION.name());
         return joinVariables.contains(variable) ? find(ConsulOption.RETRY_JOIN) : Optional.empty();
     }
 

@@ -6,35 +6,15 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.common.variable.Typo;
 import consul.launcher.common.variable.Variable;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The settings that become an agent's flags. Their problems are kept here until the arguments are known: they don't
 /// stop `-dev` or `-help`, nor an agent whose arguments override the variable.
-///
-/// @param ecsTask whether ECS runs this container
-/// @param names the agent variables that are set, valid or not, in the order of the documentation
-/// @param warnings about values that are unlikely to work
-public record AgentSettings(
-        Optional<Boolean> server,
-        Optional<Boolean> ui,
-        Optional<Integer> bootstrapExpect,
-        Optional<Tag> tag,
-        List<String> retryJoin,
-        LeaveMode leave,
-        boolean staleLookups,
-        Optional<Duration> reconnectTimeout,
-        Optional<Integer> maxConnections,
-        Optional<Integer> raftMultiplier,
-        Optional<Sourced<String>> region,
-        boolean ecsTask,
-        List<String> names,
-        List<Fault> faults,
-        List<String> warnings) {
+public record AgentSettings(Environment environment) {
 
-    // Names of declared variables, as constants that a `switch` can use.
+    // The names of variables, for messages.
     public static final String SERVER = Variables.CONSUL_SERVER.name();
     public static final String UI = Variables.CONSUL_UI.name();
     public static final String BOOTSTRAP_EXPECT = Variables.BOOTSTRAP_EXPECT.name();
@@ -43,12 +23,11 @@ public record AgentSettings(
     public static final String RETRY_JOIN = Variables.CONSUL_RETRY_JOIN.name();
     public static final String LEAVE = Variables.CONSUL_LEAVE.name();
     public static final String STALE_LOOKUPS = Variables.CONSUL_STALE_LOOKUPS.name();
-    public static final String RECONNECT_TIMEOUT = Variables.CONSUL_RECONNECT_TIMEOUT.name();
-    public static final String MAX_CONNECTIONS = Variables.CONSUL_MAX_CONNS_PER_CLIENT.name();
-    public static final String RAFT_MULTIPLIER = Variables.CONSUL_RAFT_MULTIPLIER.name();
-
-    /// In a [Fault], this name also stands for `AWS_DEFAULT_REGION`.
     public static final String REGION = Variables.AWS_REGION.name();
+
+    /// The agent's variables that become no flag of their own.
+    private static final List<Variable<?>> WITHOUT_FLAG =
+            List.of(Variables.CONSUL_STATUS_LOG, Variables.AWS_REGION, Variables.AWS_DEFAULT_REGION);
 
     /// The EC2 tag that the cluster's instances share.
     public record Tag(String key, String value) {
@@ -64,84 +43,73 @@ public record AgentSettings(
         }
     }
 
-    /// A problem with one variable. It is ignored where the variable has no effect.
-    ///
-    /// @param endsStart whether it stops the launch, because the agent's role or cluster depends on the variable
-    public record Fault(String variable, Problem problem, boolean endsStart) {}
-
-    public AgentSettings {
-        retryJoin = List.copyOf(retryJoin);
-        names = List.copyOf(names);
-        faults = List.copyOf(faults);
-        warnings = List.copyOf(warnings);
+    /// Empty if the variable is unset or wrong.
+    public <T> Optional<T> value(Variable<T> variable) {
+        return environment.value(variable);
     }
 
-    public static AgentSettings from(Environment environment) {
-        List<String> retryJoin = environment.value(Variables.CONSUL_RETRY_JOIN).orElse(List.of());
-        List<Problem> problems = new VariableCheck(environment).problems(Part.AGENT);
-        return new AgentSettings(
-                environment.value(Variables.CONSUL_SERVER),
-                environment.isWrong(Variables.CONSUL_UI) ? Optional.of(false) : environment.value(Variables.CONSUL_UI),
-                environment.value(Variables.BOOTSTRAP_EXPECT),
-                readTag(environment),
-                retryJoin,
-                environment.valueOrSafe(Variables.CONSUL_LEAVE, LeaveMode.NEVER),
-                environment.valueOrDefault(Variables.CONSUL_STALE_LOOKUPS),
-                environment.value(Variables.CONSUL_RECONNECT_TIMEOUT),
-                environment.value(Variables.CONSUL_MAX_CONNS_PER_CLIENT),
-                environment.value(Variables.CONSUL_RAFT_MULTIPLIER),
-                AwsRegion.read(environment).value(),
-                environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4),
-                environment.present(
-                        Variables.CONSUL_SERVER,
-                        Variables.CONSUL_UI,
-                        Variables.BOOTSTRAP_EXPECT,
-                        Variables.TAG_KEY,
-                        Variables.TAG_VALUE,
-                        Variables.CONSUL_RETRY_JOIN,
-                        Variables.CONSUL_LEAVE,
-                        Variables.CONSUL_STALE_LOOKUPS,
-                        Variables.CONSUL_RECONNECT_TIMEOUT,
-                        Variables.CONSUL_MAX_CONNS_PER_CLIENT,
-                        Variables.CONSUL_RAFT_MULTIPLIER),
-                problems.stream().map(problem -> fault(problem, environment)).toList(),
-                RetryJoinParser.warnings(retryJoin));
+    public Optional<Boolean> server() {
+        return value(Variables.CONSUL_SERVER);
     }
 
-    /// Whether the variable is set, to a right or a wrong value.
-    public boolean isSet(String name) {
-        return names.contains(name);
+    public Optional<Boolean> ui() {
+        return environment.isWrong(Variables.CONSUL_UI) ? Optional.of(false) : value(Variables.CONSUL_UI);
+    }
+
+    public Optional<Integer> bootstrapExpect() {
+        return value(Variables.BOOTSTRAP_EXPECT);
     }
 
     /// Empty unless both key and value are usable.
-    static Optional<Tag> readTag(Environment environment) {
-        Optional<String> key = environment.value(Variables.TAG_KEY);
-        Optional<String> value = environment.value(Variables.TAG_VALUE);
-        if (key.isEmpty() || value.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Tag(key.get(), value.get()));
+    public Optional<Tag> tag() {
+        return value(Variables.TAG_KEY)
+                .flatMap(key -> value(Variables.TAG_VALUE).map(value -> new Tag(key, value)));
     }
 
-    private static Fault fault(Problem problem, Environment environment) {
-        Variable<?> variable = problem.variable().orElseThrow();
-        String name = variable.equals(Variables.AWS_DEFAULT_REGION) ? REGION : variable.name();
-        return new Fault(name, problem, endsStart(name, environment));
+    public List<String> retryJoin() {
+        return value(Variables.CONSUL_RETRY_JOIN).orElse(List.of());
     }
 
-    private static boolean endsStart(String name, Environment environment) {
-        if (name.equals(SERVER)) {
-            return !isAddress(environment.get(SERVER).orElse(""));
-        }
-        if (name.equals(TAG_KEY) || name.equals(TAG_VALUE)) {
-            return environment.has(Variables.TAG_KEY) && environment.has(Variables.TAG_VALUE);
-        }
-        return !List.of(UI, LEAVE, STALE_LOOKUPS, RECONNECT_TIMEOUT, MAX_CONNECTIONS, RAFT_MULTIPLIER)
-                .contains(name);
+    public LeaveMode leave() {
+        return environment.valueOrSafe(Variables.CONSUL_LEAVE, LeaveMode.NEVER);
+    }
+
+    public boolean staleLookups() {
+        return environment.valueOrDefault(Variables.CONSUL_STALE_LOOKUPS);
+    }
+
+    public Optional<Sourced<String>> region() {
+        return AwsRegion.read(environment).value();
+    }
+
+    /// Whether ECS runs this container.
+    public boolean ecsTask() {
+        return environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4);
+    }
+
+    /// The variables that become flags and are set, to a right or a wrong value, in the order of the documentation.
+    public List<String> names() {
+        return environment.present(Variables.of(Part.AGENT).stream()
+                .filter(variable -> !WITHOUT_FLAG.contains(variable))
+                .toArray(Variable<?>[]::new));
+    }
+
+    public boolean isSet(String name) {
+        return names().contains(name);
+    }
+
+    public List<Problem> problems() {
+        return new VariableCheck(environment).problems(Part.AGENT);
+    }
+
+    /// About values that are unlikely to work.
+    public List<String> warnings() {
+        return RetryJoinParser.warnings(retryJoin());
     }
 
     /// Other programs use `CONSUL_SERVER` for a server's address. Any other text may be a mistyped `true`.
-    private static boolean isAddress(String text) {
+    public boolean hasAddressAsServer() {
+        String text = environment.get(SERVER).orElse("");
         return Typo.find(text).isEmpty()
                 && Pattern.compile("\\w[.-]\\w|:[0-9/]|consul|localhost")
                         .matcher(text)

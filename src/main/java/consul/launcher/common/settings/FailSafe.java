@@ -17,31 +17,11 @@ public record FailSafe(Settings settings) {
     /// Adds to the problem what applies until the variable is corrected.
     public static Problem explained(Problem problem) {
         String effect = problem.variable().map(FailSafe::effect).orElse("");
-        if (effect.isEmpty()) {
-            return problem;
-        }
-        return new Problem(problem.what(), problem.remedy() + "; until then " + effect, problem.variable());
+        return effect.isEmpty() ? problem : problem.untilThen(effect);
     }
 
     private static String effect(Variable<?> variable) {
-        return switch (variable.name()) {
-            case "CONSUL_STOP_TIMEOUT" -> "a Consul that doesn't stop is left to the container's runtime";
-            case "CONSUL_DATA_DIR_WAIT" -> "there is no wait";
-            case "CONSUL_LAUNCHER_DEBUG" -> "no request is logged";
-            case "CONSUL_SERVER" -> "this agent is a client";
-            case "CONSUL_UI" -> "the UI is off";
-            case "CONSUL_LEAVE" -> "this agent never leaves";
-            case "CONSUL_STALE_LOOKUPS",
-                    "CONSUL_RECONNECT_TIMEOUT",
-                    "CONSUL_MAX_CONNS_PER_CLIENT",
-                    "CONSUL_RAFT_MULTIPLIER" -> "Consul's own default applies";
-            case "TAG_KEY", "TAG_VALUE" -> "no tag is joined";
-            case "CONSUL_SNAPSHOT_RETAIN" -> "no snapshot is deleted";
-            case "CONSUL_SNAPSHOT_RESTORE" -> "no snapshot is restored automatically";
-            case "CONSUL_SNAPSHOT_OVERWRITE" -> "no restore replaces what was written";
-            case "CONSUL_LAUNCH_HOOK", "CONSUL_TERMINATION_HOOK" -> "that hook isn't completed";
-            default -> effect(variable.part());
-        };
+        return variable.ifWrong().map(Variable.IfWrong::effect).orElseGet(() -> effect(variable.part()));
     }
 
     private static String effect(Part part) {

@@ -28,7 +28,7 @@ public record RecoverySettings(RecoveryMode mode, Duration confirmation, Duratio
                 readMode(environment),
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_CONFIRM),
                 environment.valueOrDefault(Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS),
-                AgentSettings.readTag(environment).map(tag -> tag.key() + "=" + tag.value()));
+                new AgentSettings(environment).tag().map(tag -> tag.key() + "=" + tag.value()));
     }
 
     /// Reads a time, or `any`.

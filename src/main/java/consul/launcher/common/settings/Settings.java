@@ -24,7 +24,7 @@ public record Settings(
         return new Settings(
                 environment,
                 ContainerSettings.from(environment),
-                AgentSettings.from(environment),
+                new AgentSettings(environment),
                 MetadataSettings.from(environment),
                 Ec2ApiSettings.from(environment),
                 ConsulApiSettings.from(environment),

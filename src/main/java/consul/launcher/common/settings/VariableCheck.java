@@ -29,7 +29,7 @@ public final class VariableCheck {
             problems.addAll(environment.read(variable).problems());
         }
         // Only the search by tag needs a region.
-        if (part == Part.AGENT && AgentSettings.readTag(environment).isPresent()) {
+        if (part == Part.AGENT && new AgentSettings(environment).tag().isPresent()) {
             problems.addAll(AwsRegion.read(environment).problems());
         }
         return List.copyOf(problems);

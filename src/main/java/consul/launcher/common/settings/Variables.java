@@ -21,6 +21,7 @@ public final class Variables {
     /// Filled by the declarations below, and never changed afterwards.
     private static final Map<String, Variable<?>> ALL = new LinkedHashMap<>();
 
+    private static final String CONSULS_DEFAULT = "Consul's own default applies";
     private static final String INTERFACE_REMEDY = "set it to the name of a network interface, such as eth0";
     private static final String TAG_REMEDY = "set both to the tag that the cluster's instances share, or none";
     private static final String REGION_REMEDY =
@@ -43,61 +44,72 @@ public final class Variables {
     public static final Variable<String> CONSUL_BIND = declare(
                     "CONSUL_BIND", ValueTypes.ADDRESS_FLAGS.requiringUtf8(), Part.CONTAINER)
             .meaning("Consul's bind address, bare or as whole flags (`-bind=10.0.0.1`)")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_BIND_INTERFACE = declare(
                     "CONSUL_BIND_INTERFACE", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("an interface whose first address is the bind address")
             .remedy(INTERFACE_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_CLIENT = declare(
                     "CONSUL_CLIENT", ValueTypes.ADDRESS_FLAGS.requiringUtf8(), Part.CONTAINER)
             .meaning("where Consul's API and DNS listen, bare or as whole flags (`-client=10.0.0.1`)")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_CLIENT_INTERFACE = declare(
                     "CONSUL_CLIENT_INTERFACE", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("an interface at whose first address Consul's API and DNS listen")
             .remedy(INTERFACE_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_DATA_DIR = declare(
                     "CONSUL_DATA_DIR", ValueType.PATH.requiringUtf8(), Part.CONTAINER)
             .byDefault("/consul/data")
             .meaning("Consul's data directory")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CONFIG_DIR = declare(
                     "CONSUL_CONFIG_DIR", ValueType.PATH.requiringUtf8(), Part.CONTAINER)
             .byDefault("/consul/config")
             .meaning("Consul's configuration directory")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_LOCAL_CONFIG = declare(
                     "CONSUL_LOCAL_CONFIG", ValueTypes.CONFIGURATION, Part.CONTAINER)
             .secret()
             .meaning("configuration, written to `local.json`")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_UID = declare("CONSUL_UID", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("Consul's user, if not `consul`")
             .remedy("set it to a user's name or number")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_GID = declare("CONSUL_GID", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("Consul's group, if not `consul`")
             .remedy("set it to a group's name or number")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_DISABLE_PERM_MGMT = declare(
                     "CONSUL_DISABLE_PERM_MGMT", ValueTypes.PRESENCE, Part.CONTAINER)
             .meaning("if set: don't change the owner of any directory, or the user that Consul runs as")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_ALLOW_PRIVILEGED_PORTS = declare(
                     "CONSUL_ALLOW_PRIVILEGED_PORTS", ValueTypes.PRESENCE, Part.CONTAINER)
             .meaning("if set: let Consul bind ports below 1024")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<ContainerSettings.Mode> CONSUL_LAUNCHER_MODE = declare(
@@ -105,6 +117,7 @@ public final class Variables {
             .byDefault("supervise")
             .meaning("`supervise`: Consul is a child; `exec`: Consul replaces the launcher's process")
             .remedy("set it to supervise (the default) or exec")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     /// The default is below the 30 s that ECS gives a container by default (`stopTimeout`).
@@ -113,6 +126,7 @@ public final class Variables {
             .byDefault("25s")
             .meaning("the longest time that Consul has [to end](stopping.md) after a stop signal")
             .remedy("give seconds, such as 25s, fewer than the container has")
+            .ifWrong("a Consul that doesn't stop is left to the container's runtime")
             .addTo(ALL);
 
     /// The default covers an ECS deployment: the new task's first health checks, the 300 s for which a load balancer
@@ -123,18 +137,21 @@ public final class Variables {
             .meaning("how long to wait for [a data directory that is in use](deploying.md#two-tasks-on-one-volume);"
                     + " `0` for no wait")
             .remedy("give a time such as 10m, or 0 for no wait")
+            .ifWrong("there is no wait")
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_STANDBY = declare("CONSUL_STANDBY", ValueTypes.BOOLEAN, Part.CONTAINER)
             .byDefault("false")
             .meaning("`true`: [a standby](availability.md#a-standby-client), whose agent runs only while no other"
                     + " launcher wants the data directory")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_LAUNCHER_DEBUG = declare(
                     "CONSUL_LAUNCHER_DEBUG", ValueTypes.BOOLEAN, Part.CONTAINER)
             .byDefault("false")
             .meaning("`true`: [log each request](alarms.md#debugging) to the metadata service, AWS and Consul")
+            .ifWrong("no request is logged")
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_LAUNCHER_JVM_OPTIONS = declare(
@@ -143,11 +160,13 @@ public final class Variables {
                     + "`JDK_JAVA_OPTIONS` and `_JAVA_OPTIONS`, with a warning unless this variable is set, even "
                     + "empty")
             .remedy("give options without quotes, separated by spaces")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> PATH = declare("PATH", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("where `consul` and other programs are looked for")
             .remedy("give directories, separated by colons")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     // ---- The agent's flags
@@ -155,28 +174,33 @@ public final class Variables {
     public static final Variable<Boolean> CONSUL_SERVER = declare("CONSUL_SERVER", ValueTypes.BOOLEAN, Part.AGENT)
             .byDefault("false")
             .meaning("`true`: a server, as the argument `-server`")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_UI = declare("CONSUL_UI", ValueTypes.BOOLEAN, Part.AGENT)
             .meaning("whether to serve the UI; if unset, only servers do")
+            .ifWrong("the UI is off")
             .addTo(ALL);
 
     public static final Variable<Integer> BOOTSTRAP_EXPECT = declare(
                     "BOOTSTRAP_EXPECT", ValueTypes.SERVER_COUNT, Part.AGENT)
             .meaning("number of servers; without it a server only joins a cluster")
             .remedy("set it to how many servers the cluster has, 3 or 5")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> TAG_KEY = declare("TAG_KEY", ValueTypes.TAG.requiringUtf8(), Part.AGENT)
             .meaning("join the instances that have this EC2 tag; without it, the tag of a `provider=aws` string "
                     + "that the agent joins")
             .remedy(TAG_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> TAG_VALUE = declare("TAG_VALUE", ValueTypes.TAG.requiringUtf8(), Part.AGENT)
             .meaning(
                     "the tag's value, in which `*` and `?` are wildcards; it must match all servers, and no instance without an agent")
             .remedy(TAG_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<List<String>> CONSUL_RETRY_JOIN = declare(
@@ -184,18 +208,21 @@ public final class Variables {
             .secret()
             .meaning("addresses or quoted `provider=…` strings to join, separated by spaces or commas")
             .remedy("give addresses, or provider=… strings in quotes, separated by spaces")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<LeaveMode> CONSUL_LEAVE = declare(
                     "CONSUL_LEAVE", ValueTypes.oneOf(LeaveMode.class), Part.AGENT)
             .byDefault("auto")
             .meaning("[whether an agent leaves](stopping.md#leaving) when it stops")
+            .ifWrong("this agent never leaves")
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_STALE_LOOKUPS = declare(
                     "CONSUL_STALE_LOOKUPS", ValueTypes.BOOLEAN, Part.AGENT)
             .byDefault("false")
             .meaning("`true`: [lookups go on](availability.md#lookups) while servers are stopped or lost")
+            .ifWrong(CONSULS_DEFAULT)
             .addTo(ALL);
 
     public static final Variable<Duration> CONSUL_RECONNECT_TIMEOUT = declare(
@@ -203,12 +230,15 @@ public final class Variables {
             .meaning("how long [a failed client](availability.md#a-client-that-vanishes) stays in the catalog;"
                     + " without it 72 hours")
             .remedy("set it to a time of at least 10s, for example 15m")
+            .ifWrong(CONSULS_DEFAULT)
+            .onlyFor(Variable.Users.CLIENTS)
             .addTo(ALL);
 
     public static final Variable<Integer> CONSUL_MAX_CONNS_PER_CLIENT = declare(
                     "CONSUL_MAX_CONNS_PER_CLIENT", ValueTypes.wholeNumber(1, 1_000_000), Part.AGENT)
             .meaning("how many [connections](availability.md#many-connections) the API takes from one address;"
                     + " without it 200")
+            .ifWrong(CONSULS_DEFAULT)
             .addTo(ALL);
 
     public static final Variable<Integer> CONSUL_RAFT_MULTIPLIER = declare(
@@ -216,21 +246,26 @@ public final class Variables {
             .meaning(
                     "servers only: scales the time until [a silent leader](availability.md#a-leader-that-dies-without-warning)"
                             + " is replaced; without it 5")
+            .ifWrong(CONSULS_DEFAULT)
+            .onlyFor(Variable.Users.SERVERS)
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
             .meaning("servers only: turns [the status line](alarms.md#the-status-line) on, and is its `mark`")
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> AWS_REGION = declare("AWS_REGION", ValueTypes.REGION, Part.AGENT)
             .meaning("region of the search by tag and of the AWS APIs; without it, from metadata")
             .remedy(REGION_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> AWS_DEFAULT_REGION = declare(
                     "AWS_DEFAULT_REGION", ValueTypes.REGION, Part.AGENT)
             .meaning("used if `AWS_REGION` is unset")
             .remedy(REGION_REMEDY)
+            .ifWrongEndStart()
             .addTo(ALL);
 
     // ---- Secrets of the agent's configuration
@@ -436,6 +471,7 @@ public final class Variables {
             .byDefault("30")
             .meaning("how many snapshots are kept, `0` for all")
             .remedy("set it to how many snapshots are kept, or to 0 for all")
+            .ifWrong("no snapshot is deleted")
             .addTo(ALL);
 
     public static final Variable<RecoveryMode> CONSUL_SNAPSHOT_RESTORE = declare(
@@ -443,6 +479,7 @@ public final class Variables {
             .byDefault("advise")
             .meaning("what a cluster that lost all servers does about the newest snapshot")
             .remedy(RECOVERY_MODE_REMEDY)
+            .ifWrong("no snapshot is restored automatically")
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_SNAPSHOT_OVERWRITE = declare(
@@ -450,6 +487,7 @@ public final class Variables {
             .byDefault("false")
             .meaning("`true`: `auto` saves what [applications wrote](snapshots.md#applications-that-write-meanwhile)"
                     + " to the new cluster, and restores over it")
+            .ifWrong("no restore replaces what was written")
             .addTo(ALL);
 
     public static final Variable<URI> AWS_ENDPOINT_URL_S3 = declare(
@@ -469,12 +507,14 @@ public final class Variables {
                     "CONSUL_LAUNCH_HOOK", ValueTypes.HOOK_NAME, Part.HOOKS)
             .meaning("the launch [lifecycle hook](deploying.md#lifecycle-hooks), which a new server completes")
             .remedy(HOOK_REMEDY)
+            .ifWrong("that hook isn't completed")
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_TERMINATION_HOOK = declare(
                     "CONSUL_TERMINATION_HOOK", ValueTypes.HOOK_NAME, Part.HOOKS)
             .meaning("the termination lifecycle hook, which a server completes before its instance is terminated")
             .remedy(HOOK_REMEDY)
+            .ifWrong("that hook isn't completed")
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_AUTOSCALING_GROUP = declare(

@@ -11,6 +11,11 @@ public record Problem(String what, String remedy, Optional<Variable<?>> variable
         this(what, remedy, Optional.empty());
     }
 
+    /// The same problem, whose remedy also says what applies until it is corrected.
+    public Problem untilThen(String effect) {
+        return new Problem(what, remedy + "; until then " + effect, variable);
+    }
+
     public String line() {
         return what + ": " + remedy;
     }

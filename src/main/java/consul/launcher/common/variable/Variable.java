@@ -13,6 +13,8 @@ import java.util.Optional;
 /// @param hasFileForm whether `NAME_FILE` may name a file that holds the value
 /// @param meaning for docs/reference.md, in Markdown
 /// @param remedy what to do about a wrong value
+/// @param ifWrong what a wrong value does. If it is empty, that follows from the part
+/// @param users the agents on which it has an effect
 public record Variable<T>(
         String name,
         ValueType<T> type,
@@ -21,9 +23,24 @@ public record Variable<T>(
         boolean isSecret,
         boolean hasFileForm,
         String meaning,
-        String remedy) {
+        String remedy,
+        Optional<IfWrong> ifWrong,
+        Users users) {
 
     private static final int MAX_SHOWN = 300;
+
+    /// @param effect what applies until the value is corrected, if the agent starts
+    public record IfWrong(boolean endsStart, String effect) {}
+
+    public enum Users {
+        ALL,
+        SERVERS,
+        CLIENTS
+    }
+
+    public boolean wrongValueEndsStart() {
+        return ifWrong.filter(IfWrong::endsStart).isPresent();
+    }
 
     /// The variable `NAME_FILE`.
     ///
@@ -53,14 +70,14 @@ public record Variable<T>(
 
     /// A problem of this variable, with the declared remedy.
     ///
-    /// @param fault continues a sentence that begins with the name: `is empty`
-    public Problem problem(String fault) {
-        return problem(fault, remedy);
+    /// @param what continues a sentence that begins with the name: `is empty`
+    public Problem problem(String what) {
+        return problem(what, remedy);
     }
 
     /// A problem of this variable that needs another remedy than the declared one.
-    public Problem problem(String fault, String otherRemedy) {
-        return new Problem(name + " " + fault, otherRemedy, Optional.of(this));
+    public Problem problem(String what, String otherRemedy) {
+        return new Problem(name + " " + what, otherRemedy, Optional.of(this));
     }
 
     /// The problem of a text that is no value of this variable. Quotes the text unless it is secret.
@@ -99,6 +116,8 @@ public record Variable<T>(
         private boolean hasFileForm;
         private String meaning = "";
         private String remedy;
+        private Optional<IfWrong> ifWrong = Optional.empty();
+        private Users users = Users.ALL;
 
         public Builder(String name, ValueType<T> type, Part part) {
             this.name = name;
@@ -133,6 +152,23 @@ public record Variable<T>(
             return this;
         }
 
+        /// For a variable that the agent's role, identity, directories, mode or join depend on.
+        public Builder<T> ifWrongEndStart() {
+            ifWrong = Optional.of(new IfWrong(true, ""));
+            return this;
+        }
+
+        /// @param effect follows "until then" in the warning
+        public Builder<T> ifWrong(String effect) {
+            ifWrong = Optional.of(new IfWrong(false, effect));
+            return this;
+        }
+
+        public Builder<T> onlyFor(Users role) {
+            users = role;
+            return this;
+        }
+
         /// Ends the declaration, and enters the variable and its `_FILE` form into a table by name.
         public Variable<T> addTo(Map<String, Variable<?>> table) {
             Variable<T> variable = build();
@@ -145,7 +181,8 @@ public record Variable<T>(
         }
 
         private Variable<T> build() {
-            return new Variable<>(name, type, part, defaultText, isSecret, hasFileForm, meaning, remedy);
+            return new Variable<>(
+                    name, type, part, defaultText, isSecret, hasFileForm, meaning, remedy, ifWrong, users);
         }
     }
 }

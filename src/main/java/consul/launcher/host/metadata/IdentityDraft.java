@@ -3,12 +3,12 @@ package consul.launcher.host.metadata;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.variable.Sourced;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// The identity while it is being looked up: the wanted fields, and the values found so far. The first value found for
 /// a field is kept.
@@ -18,12 +18,13 @@ final class IdentityDraft {
     private static final List<IdentityField> REQUIRED =
             List.of(IdentityField.NODE_NAME, IdentityField.ADDRESS, IdentityField.REGION);
 
+    /// The keys that come first on the command line.
     private static final List<String> NODE_META_ORDER =
             List.of("availability-zone", "instance-type", "instance-id", "ecs-cluster", "ecs-task");
 
     private final Set<IdentityField> wanted;
     private final Map<IdentityField, Sourced<String>> found = new EnumMap<>(IdentityField.class);
-    private final Map<String, Sourced<String>> nodeMeta = new HashMap<>();
+    private final Map<String, Sourced<String>> nodeMeta = new TreeMap<>();
     private NetworkMode networkMode = NetworkMode.UNKNOWN;
 
     IdentityDraft(Set<IdentityField> wanted) {
@@ -88,6 +89,7 @@ final class IdentityDraft {
                 ordered.put(key, value);
             }
         }
+        ordered.putAll(nodeMeta);
         return new Identity(
                 Optional.ofNullable(found.get(IdentityField.NODE_NAME)),
                 Optional.ofNullable(found.get(IdentityField.ADDRESS)),

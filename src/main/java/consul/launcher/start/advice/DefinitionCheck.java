@@ -9,7 +9,9 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.AgentSettings;
-import consul.launcher.common.settings.FailSafe;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.common.variable.Variable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -100,29 +102,34 @@ public final class DefinitionCheck {
         }
     }
 
-    /// A wrong variable stops the launch only if the agent's start depends on it.
     private void checkVariables() {
-        for (var fault : agent.variables().faults()) {
-            boolean isForServers = fault.variable().equals(AgentSettings.BOOTSTRAP_EXPECT);
-            if (explicit.insteadOf(fault.variable()).isPresent() || (isForServers && !agent.mayBeServer())) {
-                continue;
-            }
-            if (fault.endsStart()) {
-                diagnostics.problems().add(fault.problem());
-            } else if (fault.variable().equals(AgentSettings.SERVER)) {
-                // CONSUL_SERVER contains an address, which is meant for another program.
-                diagnostics.warn(FailSafe.explained(fault.problem()).line());
-            } else if (isForOtherRole(fault.variable())) {
-                diagnostics.warnOfUnused(fault.problem());
-            } else {
-                diagnostics.fault(fault.problem());
-            }
-        }
+        agent.variables().problems().forEach(this::report);
         diagnostics.warnings().addAll(agent.variables().warnings());
     }
 
-    private boolean isForOtherRole(String variable) {
-        return variable.equals(agent.isServer() ? AgentSettings.RECONNECT_TIMEOUT : AgentSettings.RAFT_MULTIPLIER);
+    /// A wrong value does what its variable declares, unless this agent has no use for the variable.
+    private void report(Problem problem) {
+        Variable<?> variable = problem.variable().orElseThrow();
+        boolean isSizeOnClient = variable.equals(Variables.BOOTSTRAP_EXPECT) && !agent.mayBeServer();
+        if (isSizeOnClient || explicit.insteadOf(variable.name()).isPresent()) {
+            return;
+        }
+        if (variable.equals(Variables.CONSUL_SERVER) && agent.variables().hasAddressAsServer()) {
+            diagnostics.warn(problem.untilThen("this agent is a client").line());
+        } else if (isHalfOfTag(variable)) {
+            diagnostics.fault(problem.untilThen("no tag is joined"));
+        } else if (variable.users() == (agent.isServer() ? Variable.Users.CLIENTS : Variable.Users.SERVERS)) {
+            diagnostics.warnOfUnused(problem);
+        } else if (variable.wrongValueEndsStart()) {
+            diagnostics.problems().add(problem);
+        } else {
+            diagnostics.fault(problem);
+        }
+    }
+
+    private boolean isHalfOfTag(Variable<?> variable) {
+        List<String> both = List.of(AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE);
+        return both.contains(variable.name()) && !agent.variables().names().containsAll(both);
     }
 
     private void warnIfEmpty(ConsulOption option, String fallback) {

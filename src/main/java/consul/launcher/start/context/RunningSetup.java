@@ -56,7 +56,7 @@ public record RunningSetup(AgentSetup agent, Observations observed) {
         List<String> arguments = AgentLocator.definingArguments(process);
         ExplicitSettings configuration = ExplicitSettings.of(arguments);
         // Use no variables here: the process's arguments already contain everything that was derived from them.
-        var definition = new AgentDefinition(AgentSettings.from(new Environment(Map.of())), configuration);
+        var definition = new AgentDefinition(new AgentSettings(new Environment(Map.of())), configuration);
         Discovery discovery = Discovery.of(definition, variables.agent().tag(), new Diagnostics());
         Path data = ExplicitSettings.dataDirectory(arguments)
                 .orElse(variables.container().dataDirectory().value());

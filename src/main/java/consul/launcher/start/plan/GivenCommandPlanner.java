@@ -51,7 +51,7 @@ final class GivenCommandPlanner {
     /// `consul agent …`: an agent whose whole command line the user gives. The launcher adds flags only for a
     /// supervised server with a tag: those that recovery and restore depend on.
     LaunchPlanResult planAgent(IdentityLookup metadata) {
-        AgentSettings noVariables = AgentSettings.from(new Environment(Map.of()));
+        AgentSettings noVariables = new AgentSettings(new Environment(Map.of()));
         var agent = new AgentDefinition(noVariables, ExplicitSettings.of(command.flags()));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         if (agent.isClusterMember()) {

@@ -4,10 +4,8 @@ import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.settings.Settings;
-import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.start.advice.VariableNames;
@@ -21,10 +19,6 @@ import java.util.Optional;
 ///
 /// @param knownServers takes the place of the launcher's search for the servers
 public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Optional<PassedServers> knownServers) {
-
-    /// The container's variables whose wrong value doesn't stop an agent.
-    private static final List<Variable<?>> OPTIONAL =
-            List.of(Variables.CONSUL_STOP_TIMEOUT, Variables.CONSUL_DATA_DIR_WAIT, Variables.CONSUL_LAUNCHER_DEBUG);
 
     public LaunchPlanner(LauncherContext context) {
         this(context, context.metadata(), Optional.empty());
@@ -49,11 +43,10 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Op
 
     private static void checkContainer(Settings settings, Diagnostics diagnostics) {
         for (Problem problem : settings.problems(Part.CONTAINER)) {
-            Variable<?> variable = problem.variable().orElseThrow();
-            if (OPTIONAL.contains(variable)) {
-                diagnostics.fault(problem);
-            } else {
+            if (problem.variable().orElseThrow().wrongValueEndsStart()) {
                 diagnostics.problems().add(problem);
+            } else {
+                diagnostics.fault(problem);
             }
         }
         if (settings.container().isStandby()) {

@@ -75,7 +75,7 @@ public final class Draft {
                 .map(name -> new Flag(WordSplitter.split(variables.getOrDefault(name, "")), Origin.variable(name)))
                 .toList();
         AgentDefinition agent = new AgentDefinition(
-                AgentSettings.from(environment),
+                new AgentSettings(environment),
                 ExplicitSettings.read(arguments, addressFlags, directory, environment.get("CONSUL_LOCAL_CONFIG")));
         new DefinitionCheck(agent, diagnostics).run();
         return agent;

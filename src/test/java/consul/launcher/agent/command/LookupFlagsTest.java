@@ -113,7 +113,7 @@ final class LookupFlagsTest {
         List<String> flags = List.of(
                 CACHE, MAX_AGE, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, IDLE_STREAMS, AgentArguments.NO_BOOTSTRAP);
 
-        assertEquals(flags, SecretMasker.words(flags));
+        assertEquals(flags, SecretMasker.wordsForPrograms(flags));
     }
 
     private static List<String> settings(String line) {

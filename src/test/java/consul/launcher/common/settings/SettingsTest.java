@@ -127,8 +127,10 @@ final class SettingsTest {
         Settings unset = settings("");
 
         assertEquals(
-                List.of(unset.container(), unset.agent(), unset.metadata(), unset.consulApi(), unset.recovery()),
-                List.of(empty.container(), empty.agent(), empty.metadata(), empty.consulApi(), empty.recovery()));
+                List.of(unset.container(), unset.metadata(), unset.consulApi(), unset.recovery()),
+                List.of(empty.container(), empty.metadata(), empty.consulApi(), empty.recovery()));
+        assertEquals(List.of(), empty.agent().names());
+        assertEquals(Optional.empty(), empty.agent().region());
         assertEquals(List.of(), lines(empty));
     }
 
@@ -253,7 +255,7 @@ final class SettingsTest {
                 "CONSUL_SERVER=y;CONSUL_UI=n;BOOTSTRAP_EXPECT=x;TAG_KEY=k;CONSUL_RETRY_JOIN=a=b c=d;"
                         + "CONSUL_METADATA=x;AWS_METADATA_SERVICE_TIMEOUT=x;CONSUL_QUORUM_RECOVERY=x;HTTP_PROXY=ftp://x");
 
-        assertEquals(6, settings.agent().faults().size(), settings::toString);
+        assertEquals(6, settings.agent().problems().size(), settings::toString);
         assertEquals(2, settings.problems(Part.METADATA).size());
         assertEquals(1, settings.problems(Part.RECOVERY).size());
         assertEquals(1, settings.problems(Part.PROXY).size());
