@@ -66,7 +66,7 @@
         <test.jvm>--enable-native-access=ALL-UNNAMED</test.jvm>
         <!-- The optimizing compiler and a concurrent collector would take the cores from the tests and what they start. -->
         <test.frugal>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.frugal>
-        <!-- bin/test turns that compiler on again for the simulator. -->
+        <!-- JVM options for unit tests. bin/test sets them to turn the optimizing compiler on for the simulator. -->
         <unit.jit/>
         <!-- Unit tests can resolve no name but localhost. -->
         <test.hosts>-Djdk.net.hosts.file=src/test/resources/hosts</test.hosts>
@@ -335,7 +335,7 @@
                         <!-- The AWS SDK reads this from the process. Nothing listens there. -->
                         <AWS_EC2_METADATA_SERVICE_ENDPOINT>${test.metadata}</AWS_EC2_METADATA_SERVICE_ENDPOINT>
                     </environmentVariables>
-                    <!-- Some tests change what belongs to the whole JVM: each class has one for itself, for its time. -->
+                    <!-- Some tests change the state of the whole JVM. So test classes run in two JVMs, one class at a time in each. -->
                     <forkCount>2</forkCount>
                     <trimStackTrace>false</trimStackTrace>
                     <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Masks the secrets in a command line. Gossip keys, `-hcl` fragments, tokens, passwords and cloud credentials are
-/// replaced by `***`, both as separate arguments and inside longer ones, such as a shell script. In doubt it masks too
-/// much: it doesn't check whether Consul would read an argument as a flag.
+/// replaced by `***`, both as separate arguments and inside longer ones, such as a shell script. It may mask too much,
+/// since it doesn't check whether Consul would read an argument as a flag.
 public final class SecretMasker {
 
     private static final String HIDDEN = "***";

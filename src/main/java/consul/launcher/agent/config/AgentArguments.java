@@ -117,7 +117,7 @@ public record AgentArguments(
         return last("dev").flatMap(Booleans::ofGo).orElse(false);
     }
 
-    /// Every word, in order, those of one flag together.
+    /// All arguments in their order, grouped so that a flag and its value are one [Flag].
     public List<Flag> asFlags() {
         List<Flag> all = new ArrayList<>();
         int read = 0;

@@ -34,8 +34,7 @@ public final class FlagNames {
         return BOOLEAN.contains(name) || VALUED.contains(name);
     }
 
-    /// The flag that was probably meant by a name that no known Consul has; empty for one that is known, and for one
-    /// that may be a newer Consul's.
+    /// Suggests a known flag for a mistyped one. Empty if the flag is known, or if it may be a newer Consul's.
     public static Optional<String> meant(String name) {
         Set<String> all = new TreeSet<>(BOOLEAN);
         all.addAll(VALUED);

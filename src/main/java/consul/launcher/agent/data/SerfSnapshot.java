@@ -64,7 +64,7 @@ final class SerfSnapshot {
         }
     }
 
-    /// How many members at the head of the file a compaction wrote.
+    /// The number of member lines that Serf wrote when it last compacted the file; 0 if it never did.
     private static int compactedLines(List<String> lines) {
         int members = 0;
         while (members < lines.size() && lines.get(members).startsWith("alive: ")) {
