@@ -66,7 +66,7 @@ final class DoctorCommand {
         new SettingsExam(settings.container(), report).run(planned);
         checkData(planned, identity, running);
         if (planned instanceof LaunchPlan plan) {
-            plan.settingsWarnings().forEach(warning -> report.warning("settings", warning));
+            plan.diagnostics().warnings().forEach(warning -> report.warning("settings", warning));
         }
         RunningSetup setup = setupOf(words, planned, identity);
         var protections = new ProtectionExam(setup, report);
@@ -135,7 +135,7 @@ final class DoctorCommand {
     private void checkConsulSearch(Settings settings, Identity identity, LaunchPlan plan) {
         Optional<String> obstacle = new CloudAutoJoin(settings, identity, context.runner(), plan.hasRoomForOperator())
                 .obstacle(plan.discovery())
-                .map(CloudAutoJoin.Obstacle::text);
+                .map(CloudAutoJoin.SearchObstacle::text);
         if (obstacle.isPresent()) {
             report.warning("join", obstacle.get() + ", so the agent depends on the launcher's own search");
         }
@@ -147,9 +147,9 @@ final class DoctorCommand {
         if (running.isPresent()) {
             return running.get();
         }
-        if (planned instanceof LaunchPlan plan && plan.setup().isPresent()) {
+        if (planned instanceof LaunchPlan plan && plan.membership().setup().isPresent()) {
             Observation instance = new OwnInstance(context.settings(), identity).afterAsking();
-            return new RunningSetup(plan.setup().get(), Observations.NONE.with(instance));
+            return new RunningSetup(plan.membership().setup().get(), Observations.NONE.with(instance));
         }
         Settings settings = context.settings().with(planned.discovery().implied());
         return RunningSetup.assumed(settings, planned.role().orElse(AgentRole.CLIENT));

@@ -73,24 +73,25 @@ record PlanCommand(LauncherContext context) {
     }
 
     private static String text(LaunchPlan plan) {
-        String user = switch (plan.privileges()) {
+        String user = switch (plan.invocation().privileges()) {
             case Privileges.Dropped to ->
                 to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by "
                         + to.prefix().getFirst();
             case Privileges.Kept kept -> "the current one (" + kept.why() + ")";
         };
-        StringBuilder text = new StringBuilder("""
+        StringBuilder text = new StringBuilder(
+                """
                 command  %s
                 user     %s
                 mode     %s
-                """.formatted(plan.shownProgram(), user, lower(plan.mode())));
-        flagTable(text, SecretMasker.flags(plan.flags()));
+                """.formatted(plan.shownProgram(), user, lower(plan.invocation().mode())));
+        flagTable(text, SecretMasker.flags(plan.invocation().flags()));
         section(
                 text,
                 "before the start",
-                plan.steps().stream().map(SetupStep::description).toList());
+                plan.invocation().steps().stream().map(SetupStep::description).toList());
         section(text, "warnings", plan.warnings());
-        section(text, "notes", plan.notes());
+        section(text, "notes", plan.diagnostics().notes());
         section(text, "protections", plan.protections().map(Protections::lines).orElse(List.of()));
         return text.toString();
     }
@@ -124,15 +125,23 @@ record PlanCommand(LauncherContext context) {
 
     private static String json(LaunchPlan plan) {
         return JsonText.of(JsonText.object(
-                "argv", SecretMasker.wordsForPrograms(plan.execution().words()),
-                "mode", plan.mode(),
-                "user", user(plan.privileges()),
-                "environment", plan.execution().environment(),
-                "files", plan.steps().stream().map(PlanCommand::file).toList(),
-                "flags", SecretMasker.flagsForPrograms(plan.flags()),
+                "argv",
+                        SecretMasker.wordsForPrograms(
+                                plan.invocation().execution().words()),
+                "mode", plan.invocation().mode(),
+                "user", user(plan.invocation().privileges()),
+                "environment", plan.invocation().execution().environment(),
+                "files",
+                        plan.invocation().steps().stream()
+                                .map(PlanCommand::file)
+                                .toList(),
+                "flags", SecretMasker.flagsForPrograms(plan.invocation().flags()),
                 "protections", plan.protections().map(JsonText::protections).orElse(Map.of()),
                 "warnings", plan.warnings().stream().map(UrlMasker::inText).toList(),
-                "notes", plan.notes().stream().map(UrlMasker::inText).toList()));
+                "notes",
+                        plan.diagnostics().notes().stream()
+                                .map(UrlMasker::inText)
+                                .toList()));
     }
 
     private static Object user(Privileges privileges) {

@@ -124,8 +124,8 @@ final class StatusText {
                 "lag", orNull(row.lag()));
     }
 
-    private static Object json(ClusterStatus.Verdict verdict) {
-        return JsonText.object("good", verdict.good(), "text", UrlMasker.inText(verdict.text()));
+    private static Object json(ClusterStatus.Summary summary) {
+        return JsonText.object("good", summary.good(), "text", UrlMasker.inText(summary.text()));
     }
 
     private static Object json(ClusterStatus.Finding finding) {

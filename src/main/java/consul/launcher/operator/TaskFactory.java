@@ -113,7 +113,7 @@ final class TaskFactory {
     }
 
     private void report(Problem problem) {
-        launcher.send(new Message.Diagnosis("settings", problem.what(), problem.line()));
+        launcher.send(new Message.FaultReport("settings", problem.what(), problem.line()));
     }
 
     private Task hook(String name) {

@@ -212,7 +212,7 @@ public final class AgentWatch implements SupervisorListener {
     /// since it may have to complete the termination hook.
     private void stopOperator(WatchedAgent agent) {
         if (!leave.isLeaving()) {
-            agent.operators().stop();
+            agent.controls().operators().stop();
         }
     }
 
@@ -220,13 +220,13 @@ public final class AgentWatch implements SupervisorListener {
     /// raft's shutdown waits up to 10 s for each request to a silent server. The steps before the signal cause such
     /// requests: servers that are stopped at the same moment end meanwhile, and their containers' addresses vanish.
     private Optional<Duration> graceOf(WatchedAgent server) {
-        return server.leaveSignals().mayContain(stopSignal) ? Optional.empty() : Optional.of(stepLimit);
+        return server.stopping().leaveSignals().mayContain(stopSignal) ? Optional.empty() : Optional.of(stepLimit);
     }
 
     @Override
     public boolean restartsAfter(int exitCode) {
         PollLoop current = loop;
-        return current != null && current.agent().pause().consulDied(exitCode);
+        return current != null && current.agent().controls().pause().consulDied(exitCode);
     }
 
     @Override
@@ -245,7 +245,7 @@ public final class AgentWatch implements SupervisorListener {
             new TerminationHookWait(agent, current.instance(), leave::hasLeft, sleeper, log)
                     .run(threads, LONGEST_HOOK_WAIT);
         } else {
-            agent.operators().close();
+            agent.controls().operators().close();
         }
     }
 
@@ -254,7 +254,7 @@ public final class AgentWatch implements SupervisorListener {
         SnapshotParts parts = snapshotParts(server);
         try {
             parts.deleteUnfinished();
-            parts.deleteArchives(server.temporaryDirectory());
+            parts.deleteArchives(server.stopping().temporaryDirectory());
         } catch (IOException e) {
             log.info("can't look for the parts of an interrupted raft snapshot: " + FileErrors.describe(e));
         }

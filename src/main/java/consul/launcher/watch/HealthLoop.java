@@ -32,7 +32,7 @@ final class HealthLoop {
 
     HealthLoop(WatchedAgent agent, Log log) {
         this.agent = agent;
-        this.outage = new OutageEvidence(agent.files(), agent.serverSearch(), agent.clock(), log);
+        this.outage = new OutageEvidence(agent.files(), agent.controls().serverSearch(), agent.clock(), log);
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
                 agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
@@ -43,7 +43,7 @@ final class HealthLoop {
 
     /// Starts a thread that checks the agent until [#stop] is called.
     void start(Threads threads, ReadinessPoll readiness) {
-        agent.healthFile().ifPresent(file -> threads.start("health", () -> run(file, readiness)));
+        agent.reporting().healthFile().ifPresent(file -> threads.start("health", () -> run(file, readiness)));
     }
 
     private void run(HealthFile file, ReadinessPoll readiness) {
@@ -91,7 +91,7 @@ final class HealthLoop {
     /// minutes to replace the task.
     private void restartClient(Instant now) {
         log.warn("the agent doesn't answer any more: killing Consul, and starting it again");
-        if (agent.pause().restartClient()) {
+        if (agent.controls().pause().restartClient()) {
             health = health.after(AgentCondition.CLIENT_CLOSED, now);
         }
     }

@@ -74,11 +74,11 @@ record LastSnapshot(WatchedAgent agent, Duration limit, Sleeper sleeper, Log log
         AgentState agentState = AgentState.withoutAgent(agent.clock().instant(), terminating);
         Map<Duty, Need> needs = new HashMap<>(new WakeRule(agent.profile(), agentState).needs());
         needs.putAll(snapshot);
-        agent.operators().update(needs, agentState);
+        agent.controls().operators().update(needs, agentState);
         return isDone();
     }
 
     private boolean isDone() {
-        return agent.operators().isDone(Duty.SNAPSHOT);
+        return agent.controls().operators().isDone(Duty.SNAPSHOT);
     }
 }

@@ -32,23 +32,23 @@ final class LeavePolicy {
     }
 
     /// @param reason for the log
-    record Verdict(boolean leaves, String reason) {
+    record LeaveDecision(boolean leaves, String reason) {
 
-        static Verdict leave(String reason) {
-            return new Verdict(true, reason);
+        static LeaveDecision leave(String reason) {
+            return new LeaveDecision(true, reason);
         }
 
-        static Verdict stay(String reason) {
-            return new Verdict(false, reason);
+        static LeaveDecision stay(String reason) {
+            return new LeaveDecision(false, reason);
         }
     }
 
-    static Verdict unknown(String why) {
-        return Verdict.stay("the servers' health is unknown: " + why);
+    static LeaveDecision unknown(String why) {
+        return LeaveDecision.stay("the servers' health is unknown: " + why);
     }
 
     /// @param servers as the leader's autopilot sees them
-    static Verdict decide(List<AutopilotServer> servers, String ownId) {
+    static LeaveDecision decide(List<AutopilotServer> servers, String ownId) {
         if (servers.isEmpty()) {
             // A new leader returns an empty list until its first health check.
             return unknown("the leader's autopilot lists no server");
@@ -59,15 +59,15 @@ final class LeavePolicy {
                 voters.stream().filter(voter -> !voter.id().equals(ownId)).toList();
         long healthy = others.stream().filter(AutopilotServer::healthy).count();
         if (others.size() == voters.size()) {
-            return Verdict.leave("the instance is going away, and this server is not a voter");
+            return LeaveDecision.leave("the instance is going away, and this server is not a voter");
         }
         if (others.isEmpty()) {
-            return Verdict.stay("this is the only voter, and leaving would end the cluster");
+            return LeaveDecision.stay("this is the only voter, and leaving would end the cluster");
         }
         String share = healthy + " of the " + others.size() + " voters";
         if (!Quorum.isReached(healthy, others.size())) {
-            return Verdict.stay("only " + share + " that would be left are healthy, which is no quorum");
+            return LeaveDecision.stay("only " + share + " that would be left are healthy, which is no quorum");
         }
-        return Verdict.leave("the instance is going away, and " + share + " left are healthy");
+        return LeaveDecision.leave("the instance is going away, and " + share + " left are healthy");
     }
 }

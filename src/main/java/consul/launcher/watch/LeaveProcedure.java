@@ -9,7 +9,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
-import consul.launcher.watch.LeavePolicy.Verdict;
+import consul.launcher.watch.LeavePolicy.LeaveDecision;
 import consul.launcher.watch.health.AgentProfile;
 import java.time.Duration;
 import java.util.List;
@@ -119,12 +119,12 @@ final class LeaveProcedure {
             decisions.info("not leaving the cluster: the servers' health is unknown: " + answer.describe());
             return false;
         }
-        Verdict verdict = decide(agent, self);
-        if (!verdict.leaves()) {
-            decisions.info("not leaving the cluster: " + verdict.reason());
+        LeaveDecision decision = decide(agent, self);
+        if (!decision.leaves()) {
+            decisions.info("not leaving the cluster: " + decision.reason());
             return false;
         }
-        decisions.info("leaving the cluster: " + verdict.reason());
+        decisions.info("leaving the cluster: " + decision.reason());
         RaftRemoval removal = new RaftRemoval(agent, self, removals);
         transferAndRemove(agent, removal);
         boolean canWait = mode != LeaveMode.ALWAYS && !stopRequested;
@@ -180,16 +180,16 @@ final class LeaveProcedure {
     }
 
     /// Gathers the facts for the policy. Needs the ACL rule `operator = "read"`.
-    private Verdict decide(ConsulClient agent, AgentSelf self) {
+    private LeaveDecision decide(ConsulClient agent, AgentSelf self) {
         if (mode == LeaveMode.ALWAYS) {
-            return Verdict.leave("CONSUL_LEAVE=always");
+            return LeaveDecision.leave("CONSUL_LEAVE=always");
         }
         ApiAnswer<String> leader = agent.leader();
         if (!(leader instanceof ApiAnswer.Ok(String address))) {
             return LeavePolicy.unknown(leader.describe());
         }
         if (address.isEmpty()) {
-            return Verdict.stay("there is no leader to take this server out of the raft configuration");
+            return LeaveDecision.stay("there is no leader to take this server out of the raft configuration");
         }
         ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
         if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {

@@ -86,28 +86,30 @@ final class PollLoop {
         this.healthLoop = new HealthLoop(agent, log);
         this.termination = new TerminationPoll(agent, this::endWithInstance, leave::isLeaving, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
-        this.access = new AgentAccessPoll(agent.features(), client, agent.observations(), log);
-        this.tokens = new TokenPoll(client, agent.observations(), log);
-        this.dnsCache = new DnsCachePoll(client, agent.pause(), log);
+        this.access = new AgentAccessPoll(
+                agent.reporting().features(), client, agent.reporting().observations(), log);
+        this.tokens = new TokenPoll(client, agent.reporting().observations(), log);
+        this.dnsCache = new DnsCachePoll(client, agent.controls().pause(), log);
         this.dnsStreams = new DnsStreamPoll(
                 agent.clientSetup().dnsCache(),
                 name -> CachedLookup.of(client, name),
-                agent.pause(),
+                agent.controls().pause(),
                 agent.clock(),
                 log);
         this.snapshotService = new SnapshotServicePoll(client);
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new AgentStateTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
-        this.bootstrap = new DeferredBootstrap(agent.defersBootstrap(), agents, agent.pause(), agent.files(), log);
+        this.bootstrap = new DeferredBootstrap(
+                agent.serverStart().defersBootstrap(), agents, agent.controls().pause(), agent.files(), log);
     }
 
     /// Polls until [#stop] is called.
     void run(Sleeper sleeper, Threads threads) throws InterruptedException {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
-        agent.statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
-        if (agent.defersBootstrap()) {
+        agent.reporting().statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
+        if (agent.serverStart().defersBootstrap()) {
             awaitOpenApi(sleeper);
         }
         while (!stopped) {
@@ -125,7 +127,7 @@ final class PollLoop {
     }
 
     private void poll() {
-        attempt(agent.pause()::retryFailedStart);
+        attempt(agent.controls().pause()::retryFailedStart);
         attempt(this::pollAgent);
         attempt(termination::poll);
         attempt(this::actOnAgentState);
@@ -139,10 +141,11 @@ final class PollLoop {
 
     private void actOnAgentState() {
         AgentState agentState = agentState();
-        if (agent.features().contains(ApiFeature.SNAPSHOTS)) {
+        if (agent.reporting().features().contains(ApiFeature.SNAPSHOTS)) {
             attempt(() -> updateSnapshotService(agentState.leader()));
         }
-        boolean defersBootstrap = bootstrap.poll(agentState, agent.operators().hasReplied(Duty.QUORUM));
+        boolean defersBootstrap =
+                bootstrap.poll(agentState, agent.controls().operators().hasReplied(Duty.QUORUM));
         Optional<Instant> tokenMissingSince =
                 tokens.poll(agentState, tracker.raftLogFault().isPresent());
         dispatch(agentState.withDeferredBootstrap(defersBootstrap).withTokenMissingSince(tokenMissingSince));
@@ -160,7 +163,7 @@ final class PollLoop {
         if (!leads) {
             snapshotService.follow();
             // A round that failed while this server was the leader no longer counts.
-            agent.observations().accept(Prerequisite.SNAPSHOT_ROUND.holds(""));
+            agent.reporting().observations().accept(Prerequisite.SNAPSHOT_ROUND.holds(""));
             return;
         }
         // Register consul-restore first: a client that sees only consul-snapshot assumes that no restore is pending.
@@ -180,7 +183,7 @@ final class PollLoop {
     }
 
     private void pollAgent() {
-        if (agent.pause().isPaused()) {
+        if (agent.controls().pause().isPaused()) {
             return;
         }
         AgentObservation seen = readiness.isReady() ? leaderPoll.observeReadyAgent() : leaderPoll.observeUnreadyAgent();
@@ -217,7 +220,7 @@ final class PollLoop {
     /// Synchronized with [#stop], so that a late poll doesn't overrule the [TerminationHookWait].
     private synchronized void dispatch(AgentState agentState) {
         if (!stopped) {
-            agent.operators().update(new WakeRule(agent.profile(), agentState).needs(), agentState);
+            agent.controls().operators().update(new WakeRule(agent.profile(), agentState).needs(), agentState);
         }
     }
 

@@ -41,7 +41,7 @@ final class ReadinessPoll {
         this.isEnding = isEnding;
         this.file = file;
         NewServerMark mark = new NewServerMark(agent.files().data());
-        this.restore = new RestoreWait(agent.client(), mark, agent.awaitsRestore(), agent.clock(), log);
+        this.restore = new RestoreWait(agent.client(), mark, agent.serverStart().awaitsRestore(), agent.clock(), log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }

@@ -36,7 +36,7 @@ record TerminationHookWait(
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                agent.operators().close();
+                agent.controls().operators().close();
                 done.countDown();
             }
         });
@@ -63,7 +63,7 @@ record TerminationHookWait(
     /// Returns whether the operator has nothing more to do about the hook.
     private boolean dispatch(Timed<AgentState.Instance> instance) {
         AgentState agentState = AgentState.withoutAgent(agent.clock().instant(), instance);
-        agent.operators().update(new WakeRule(agent.profile(), agentState).needs(), agentState);
-        return agent.operators().isDone(Duty.TERMINATION_HOOK);
+        agent.controls().operators().update(new WakeRule(agent.profile(), agentState).needs(), agentState);
+        return agent.controls().operators().isDone(Duty.TERMINATION_HOOK);
     }
 }

@@ -59,10 +59,10 @@ final class TerminationPoll {
 
     /// Thread-safe.
     synchronized void ask() {
-        if (agent.notices().isEmpty() || isTerminating()) {
+        if (agent.stopping().notices().isEmpty() || isTerminating()) {
             return;
         }
-        switch (agent.notices().get().check()) {
+        switch (agent.stopping().notices().get().check()) {
             case TerminationNotices.NoNotice none -> {
                 backoff.reset();
                 enter(none.inService() ? AgentState.Instance.IN_SERVICE : AgentState.Instance.RUNNING);

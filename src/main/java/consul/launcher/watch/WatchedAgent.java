@@ -19,31 +19,39 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// A supervised agent, with everything that the [PollLoop] needs to watch it.
-///
-/// @param features the features whose ACL rules are checked
-/// @param observations receives what the polls find out about the protections' prerequisites
-/// @param temporaryDirectory Consul's `TMPDIR`
-/// @param healthFile empty for an agent that health checks don't ask about
-/// @param notices EC2's termination notices; empty if this isn't an EC2 instance
-/// @param statusLine empty if no status line is logged
-/// @param defersBootstrap whether the server was started so that it can join a cluster, but not bootstrap one
-/// @param awaitsRestore whether the server is new, and a snapshot may still be restored into its cluster
-/// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
 public record WatchedAgent(
         AgentProfile profile,
-        LeaveSignals leaveSignals,
-        Set<ApiFeature> features,
-        Consumer<Observation> observations,
         ConsulClient client,
         LauncherFiles files,
-        Path temporaryDirectory,
-        Optional<HealthFile> healthFile,
-        Optional<TerminationNotices> notices,
-        Optional<StatusLine> statusLine,
-        boolean defersBootstrap,
-        boolean awaitsRestore,
-        Supplier<ServerSearch> serverSearch,
+        Controls controls,
+        Reporting reporting,
+        Stopping stopping,
+        ServerStart serverStart,
         ClientSetup clientSetup,
-        ConsulPause pause,
-        Operators operators,
-        InstantSource clock) {}
+        InstantSource clock) {
+
+    /// The ways to act on Consul and its cluster.
+    ///
+    /// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
+    public record Controls(ConsulPause pause, Operators operators, Supplier<ServerSearch> serverSearch) {}
+
+    /// What the polls report, and to whom.
+    ///
+    /// @param features the features whose ACL rules are checked
+    /// @param observations receives what the polls find out about the protections' prerequisites
+    /// @param healthFile empty for an agent that health checks don't ask about
+    /// @param statusLine empty if no status line is logged
+    public record Reporting(
+            Set<ApiFeature> features,
+            Consumer<Observation> observations,
+            Optional<HealthFile> healthFile,
+            Optional<StatusLine> statusLine) {}
+
+    /// @param notices EC2's termination notices; empty if this isn't an EC2 instance
+    /// @param temporaryDirectory Consul's `TMPDIR`
+    public record Stopping(LeaveSignals leaveSignals, Optional<TerminationNotices> notices, Path temporaryDirectory) {}
+
+    /// @param defersBootstrap whether the server was started so that it can join a cluster, but not bootstrap one
+    /// @param awaitsRestore whether the server is new, and a snapshot may still be restored into its cluster
+    public record ServerStart(boolean defersBootstrap, boolean awaitsRestore) {}
+}

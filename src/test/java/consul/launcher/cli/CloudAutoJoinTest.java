@@ -11,8 +11,8 @@ import consul.launcher.common.variable.Environment;
 import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.start.plan.CloudAutoJoin;
-import consul.launcher.start.plan.CloudAutoJoin.Obstacle;
 import consul.launcher.start.plan.CloudAutoJoin.Reach;
+import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +31,9 @@ final class CloudAutoJoinTest {
             1.23.0-dev | HTTPS_PROXY          | CONNECTED   | this Consul searches by tag at ec2.eu-west-1.api.aws, which the proxy may not allow
             """)
     void namesWhatKeepsConsulFromSearchingByTag(String version, String variable, Reach reach, String obstacle) {
-        Optional<Obstacle> found = search(version, variable, reach).obstacle(Discovery.NONE);
+        Optional<SearchObstacle> found = search(version, variable, reach).obstacle(Discovery.NONE);
 
-        assertEquals(obstacle, found.map(Obstacle::text).orElse(""));
+        assertEquals(obstacle, found.map(SearchObstacle::text).orElse(""));
     }
 
     /// With its own `-retry-interval` the agent isn't joined through its API, so it must not wait for the search.
@@ -52,7 +52,7 @@ final class CloudAutoJoinTest {
         var server = new AgentDefinition(settings.agent(), explicit);
         Discovery discovery = Discovery.of(server, Optional.empty(), new Diagnostics());
 
-        Obstacle obstacle =
+        SearchObstacle obstacle =
                 search("1.22.0", variable, reach).obstacle(discovery).orElseThrow();
 
         assertEquals(isEnded, obstacle.environment().containsKey("AWS_ENDPOINT_URL_EC2"));

@@ -211,14 +211,14 @@ final class DerivedSettingsConsulIT {
     /// The derived flags, and the list of generated keys.
     private static List<String> outcome(LaunchPlan plan) {
         Stream<String> flags = plan.agentArguments().stream().filter(word -> !word.startsWith("-hcl={"));
-        Stream<String> generated = plan.steps().stream()
+        Stream<String> generated = plan.invocation().steps().stream()
                 .filter(step -> step.path().endsWith("launcher-secrets.json"))
                 .map(SetupStep::description);
         return Stream.concat(flags, generated).toList();
     }
 
     private static Running start(LaunchPlan plan) throws IOException {
-        for (SetupStep step : plan.steps()) {
+        for (SetupStep step : plan.invocation().steps()) {
             step.change().make(CommandRunner.real());
         }
         return Command.of(

@@ -148,6 +148,7 @@ final class FuzzTest {
             List<String> argv = new LaunchPlanner(context)
                     .plan(each.arguments())
                     .orThrow()
+                    .invocation()
                     .execution()
                     .words();
             JsonNode plan = JSON.readTree(line.out.toString());

@@ -93,7 +93,7 @@ final class MemoryLimitPlanTest {
 
         LaunchPlan limited = plan(command);
 
-        assertEquals(unlimited.execution(), limited.execution());
+        assertEquals(unlimited.invocation().execution(), limited.invocation().execution());
         assertEquals(unlimited.warnings(), limited.warnings());
         assertEquals(unlimited.protections(), limited.protections());
     }

@@ -60,7 +60,7 @@ record PlannedAgent(Settings settings, LaunchPlanResult result, List<Object> ofF
 
     /// Consul's command line; empty if the start is refused.
     List<String> words() {
-        return result instanceof LaunchPlan plan ? plan.execution().words() : List.of();
+        return result instanceof LaunchPlan plan ? plan.invocation().execution().words() : List.of();
     }
 
     List<String> secrets() {

@@ -142,7 +142,7 @@ final class SecureSettingsTest {
         PlannedAgent agent = plan().starts();
 
         assertEquals(List.of(prefixes.split(",")), agent.settings().security().readablePrefixes());
-        List<String> notes = agent.result().orThrow().notes();
+        List<String> notes = agent.result().orThrow().diagnostics().notes();
         String listed = "begin with '" + prefixes.replace(",", "', '") + "'";
         assertTrue(notes.stream().anyMatch(note -> note.endsWith(listed)), notes::toString);
     }
@@ -407,7 +407,7 @@ final class SecureSettingsTest {
     private JsonNode written(String version) throws IOException {
         LaunchPlan plan = (LaunchPlan)
                 PlannedAgent.of(home, variables, "Consul v" + version).starts().result();
-        for (SetupStep step : plan.steps()) {
+        for (SetupStep step : plan.invocation().steps()) {
             step.change().make(CommandRunner.real());
         }
         return new ObjectMapper().readTree(home.resolve("launcher-secrets.json").toFile());

@@ -150,21 +150,19 @@ abstract class WithWatch {
         LauncherFiles files = new LauncherFiles(directory);
         return new WatchedAgent(
                 new AgentProfile(role, duties, 3, agent.name, 0),
-                LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
-                features,
-                _ -> {},
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
-                directory,
-                Optional.empty(),
-                Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
-                Optional.empty(),
-                /* defersBootstrap= */ false,
-                awaitsRestore,
-                () -> new ServerSearch(List.of(), List.of()),
+                new WatchedAgent.Controls(
+                        new ConsulPause(control, files, () -> now, log.log()),
+                        operators,
+                        () -> new ServerSearch(List.of(), List.of())),
+                new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty()),
+                new WatchedAgent.Stopping(
+                        LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
+                        Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
+                        directory),
+                new WatchedAgent.ServerStart(/* defersBootstrap= */ false, awaitsRestore),
                 ClientSetup.NONE,
-                new ConsulPause(control, files, () -> now, log.log()),
-                operators,
                 () -> now);
     }
 

@@ -86,11 +86,11 @@ final class KeptIdentity {
     private Optional<Sourced<String>> guessName(StoredNode.Unknown unknown, String hostName) {
         Optional<Sourced<String>> guess =
                 Optional.ofNullable(identity.nodeMeta().get("instance-id")).or(identity::nodeName);
-        String finding = unknown.candidates().isEmpty()
+        String doubt = unknown.candidates().isEmpty()
                 ? "its node name can't be read from serf/local.snapshot or raft/"
                 : "its node name may be " + String.join(" or ", unknown.candidates());
         String name = guess.map(Sourced::value).orElse(hostName);
-        diagnostics.warn("this server has raft data in " + stored.directory() + ", but " + finding + ". It starts as "
+        diagnostics.warn("this server has raft data in " + stored.directory() + ", but " + doubt + ". It starts as "
                 + name + ", and " + RENAME_RISK + ": if 'consul members' showed another name for it, give -node=NAME");
         return guess;
     }

@@ -22,7 +22,7 @@ public record DataExam(LauncherContext context, LaunchPlanResult planned, Doctor
         }
         DataDirectory.problems(planned.dataDirectory(), identity).forEach(problem -> report.problem(TOPIC, problem));
         if (planned instanceof LaunchPlan plan) {
-            plan.refusalToRejoin().ifPresent(why -> report.problem(TOPIC, why));
+            plan.membership().refusalToRejoin().ifPresent(why -> report.problem(TOPIC, why));
         }
         var files = new LauncherFiles(planned.dataDirectory());
         try {

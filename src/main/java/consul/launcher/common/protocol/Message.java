@@ -37,7 +37,7 @@ public sealed interface Message {
     ///
     /// @param fault identifies the fault, whatever the wording of the line; an empty string if the topic has no
     ///     fault
-    record Diagnosis(String topic, String fault, String line) implements Message {
+    record FaultReport(String topic, String fault, String line) implements Message {
 
         /// Warns of a new fault, and logs when a topic's faults are fixed.
         public void logIfNew(Log log) {

@@ -6,7 +6,7 @@ import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.protocol.Message.Assignment;
 import consul.launcher.common.protocol.Message.Call;
-import consul.launcher.common.protocol.Message.Diagnosis;
+import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.common.protocol.Message.Heartbeat;
 import consul.launcher.common.protocol.Message.Observed;
 import consul.launcher.common.protocol.Message.Receipt;
@@ -51,10 +51,10 @@ public final class MessageCodec {
                 json.put("next", writeNext(reply.next()));
                 json.set("notes", reply.notes());
             }
-            case Diagnosis diagnosis -> {
-                json.put("topic", diagnosis.topic());
-                json.put("fault", diagnosis.fault());
-                json.put("line", diagnosis.line());
+            case FaultReport report -> {
+                json.put("topic", report.topic());
+                json.put("fault", report.fault());
+                json.put("line", report.line());
             }
             case Observed(Observation observation) -> {
                 json.put("prerequisite", observation.prerequisite().name());
@@ -82,8 +82,8 @@ public final class MessageCodec {
             case "Assignment" -> readAssignment(json);
             case "Call" -> readCall(json);
             case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), readNotes(json));
-            case "Diagnosis" ->
-                new Diagnosis(Json.text(json, "topic"), Json.text(json, "fault"), Json.text(json, "line"));
+            case "FaultReport" ->
+                new FaultReport(Json.text(json, "topic"), Json.text(json, "fault"), Json.text(json, "line"));
             case "Observed" -> new Observed(readObservation(json));
             case "StopConsul" -> new StopConsul();
             case "StartConsul" -> new StartConsul(Json.text(json, "plan"));

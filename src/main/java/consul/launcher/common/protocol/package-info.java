@@ -5,7 +5,7 @@
 ///    ── Assignment ──────────────────▶   once: which agent, which instance
 ///    ── Call(duty) ──────────────────▶   one step of a duty
 ///    ◀─────────── StopConsul, StartConsul   only in a recovery; each is answered by a Receipt
-///    ◀─────────── Diagnosis                 a fault that the launcher logs once
+///    ◀─────────── FaultReport               a fault that the launcher logs once
 ///    ◀─────────── Reply(duty, when next)
 ///    ◀─────────── Heartbeat
 ///    ── end of input ────────────────▶   the operator ends

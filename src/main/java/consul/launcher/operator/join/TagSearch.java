@@ -3,7 +3,7 @@ package consul.launcher.operator.join;
 import static consul.launcher.common.protocol.Prerequisite.SEARCH_BY_TAG;
 
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.protocol.Message.Diagnosis;
+import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.AgentSettings.Tag;
 import consul.launcher.common.variable.Problem;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Searches EC2 by tag, and reports each outcome to the launcher as `doctor` would describe it.
-public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis> launcher) implements Ec2InstanceLookup {
+public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<FaultReport> launcher) implements Ec2InstanceLookup {
 
     private static final String TOPIC = "search by tag";
 
@@ -75,11 +75,11 @@ public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis> laun
     @Override
     public DescribeInstancesResult tagged(Duration within) {
         DescribeInstancesResult result = ec2.tagged(within);
-        Diagnosis diagnosis = switch (result) {
+        FaultReport report = switch (result) {
             case AwsFailure failure -> ofFailure(failure);
             case Instances found -> ofAnswer(found);
         };
-        launcher.accept(diagnosis);
+        launcher.accept(report);
         return result;
     }
 
@@ -88,16 +88,16 @@ public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<Diagnosis> laun
         return ec2.byIds(ids, within);
     }
 
-    private static Diagnosis ofFailure(AwsFailure failure) {
+    private static FaultReport ofFailure(AwsFailure failure) {
         String fault = failure.kind() + " " + failure.detail();
-        return new Diagnosis(TOPIC, fault, cannotFind(failure));
+        return new FaultReport(TOPIC, fault, cannotFind(failure));
     }
 
-    private Diagnosis ofAnswer(Instances found) {
+    private FaultReport ofAnswer(Instances found) {
         Observation seen = observe(tag, found);
         return seen.holds()
-                ? new Diagnosis(TOPIC, "", "the search by tag works now: " + seen.text())
-                : new Diagnosis(TOPIC, "no instance", seen.text());
+                ? new FaultReport(TOPIC, "", "the search by tag works now: " + seen.text())
+                : new FaultReport(TOPIC, "no instance", seen.text());
     }
 
     static boolean isUp(Ec2Instance instance) {

@@ -95,26 +95,24 @@ final class AgentWatchFactory {
         ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
-        return new WatchedAgent(
-                profile(identity),
-                LeaveSignals.of(explicit, role == AgentRole.SERVER),
-                features(),
-                observations,
-                client,
-                files,
-                settings.environment().valueOrDefault(Variables.TMPDIR),
-                healthFile,
-                notices(identity),
-                protections.flatMap(tracker -> statusLine(client, files, tracker)),
-                plan.defersBootstrap(),
-                role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot()),
-                () -> ServerSearch.run(operatorCommand(location, identity, clock), log),
-                role == AgentRole.CLIENT
-                        ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, pause, clock))
-                        : ClientSetup.NONE,
+        OperatorCommand operator = operatorCommand(location, identity, clock);
+        var controls = new WatchedAgent.Controls(
                 pause,
-                new Dispatcher(operatorCommand(location, identity, clock), pause, observations, clock, log),
-                clock);
+                new Dispatcher(operator, pause, observations, clock, log),
+                () -> ServerSearch.run(operator, log));
+        var reporting = new WatchedAgent.Reporting(
+                features(), observations, healthFile, protections.flatMap(it -> statusLine(client, files, it)));
+        var stopping = new WatchedAgent.Stopping(
+                LeaveSignals.of(explicit, role == AgentRole.SERVER),
+                notices(identity),
+                settings.environment().valueOrDefault(Variables.TMPDIR));
+        boolean awaitsRestore = role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot());
+        var serverStart = new WatchedAgent.ServerStart(plan.defersBootstrap(), awaitsRestore);
+        ClientSetup clientSetup = role == AgentRole.CLIENT
+                ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, pause, clock))
+                : ClientSetup.NONE;
+        return new WatchedAgent(
+                profile(identity), client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
     }
 
     private AgentProfile profile(Identity identity) {
@@ -150,7 +148,7 @@ final class AgentWatchFactory {
     private Optional<ProtectionTracker> protections(LauncherFiles files, Identity identity) {
         var file = new FaultFile(files.files());
         Optional<ProtectionTracker> tracker =
-                plan.setup().map(agent -> new ProtectionTracker(agent, plan.observations(), file, log));
+                plan.membership().setup().map(agent -> new ProtectionTracker(agent, plan.observations(), file, log));
         tracker.ifPresent(protections -> protections.add(new OwnInstance(settings, identity).afterAsking()));
         return tracker;
     }
@@ -189,7 +187,7 @@ final class AgentWatchFactory {
         if (role != AgentRole.SERVER) {
             return Optional.empty();
         }
-        var probe = new AlarmFactsProbe(plan.setup().orElseThrow(), client, files, context.clock());
+        var probe = new AlarmFactsProbe(plan.membership().setup().orElseThrow(), client, files, context.clock());
         return settings.environment()
                 .value(Variables.CONSUL_STATUS_LOG)
                 .map(mark -> new StatusLine(mark, probe, protections, log));
@@ -210,10 +208,11 @@ final class AgentWatchFactory {
     private Identity identity() {
         ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
         var rule = new IdentityRule(context, context.metadata(), plan.role(), explicit, plan.discovery(), data);
-        Optional<IdentityRule.Choice> answer =
-                role == AgentRole.DEV ? Optional.empty() : rule.findInstanceOnce(plan.identity());
+        Optional<IdentityRule.Choice> answer = role == AgentRole.DEV
+                ? Optional.empty()
+                : rule.findInstanceOnce(plan.membership().identity());
         if (answer.isEmpty()) {
-            return plan.identity();
+            return plan.membership().identity();
         }
         return switch (answer.get()) {
             case IdentityRule.FromMetadata(Identity found) -> {
@@ -222,12 +221,12 @@ final class AgentWatchFactory {
                                 id -> log.info("this is EC2 instance " + id + ", by metadata asked after the start"));
                 yield found;
             }
-            case IdentityRule.LeftToConsul _ -> plan.identity();
+            case IdentityRule.LeftToConsul _ -> plan.membership().identity();
             case IdentityRule.Unanswered(IdentityLookup.NotFound none) -> {
                 log.info("the EC2 instance is unknown, so its termination isn't noticed and a lost quorum isn't"
                         + " recovered: " + String.join("; ", none.attempts()) + "; on EC2, "
                         + String.join("; or ", none.remedies()));
-                yield plan.identity();
+                yield plan.membership().identity();
             }
         };
     }

@@ -97,7 +97,7 @@ final class CheckHandover {
     private void define(Map<String, ObjectNode> definitions) throws IOException {
         ObjectNode configuration = Json.newObject();
         configuration.putArray("checks").addAll(definitions.values());
-        ConfigFile.writeSecret(file, configuration.toString(), plan.privileges());
+        ConfigFile.writeSecret(file, configuration.toString(), plan.invocation().privileges());
         log.info("these checks keep their status until they run: " + definitions.keySet());
         Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
     }

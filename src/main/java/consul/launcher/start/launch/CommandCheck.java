@@ -13,7 +13,7 @@ final class CommandCheck {
 
     /// Arguments must reach Consul unchanged, and Java can't pass bytes that are not UTF-8 to a child.
     static void requireUtf8Arguments(LaunchPlan plan) {
-        for (String word : plan.execution().tail()) {
+        for (String word : plan.invocation().execution().tail()) {
             if (!isUtf8(word)) {
                 throw new LaunchException(
                         LaunchException.USAGE,
@@ -26,7 +26,7 @@ final class CommandCheck {
     /// Fails with a shell's exit code if there is no such program. A name that isn't valid UTF-8 is left for the shell
     /// to check.
     static void requireProgram(LaunchPlan plan, Environment environment) {
-        String program = plan.program().getFirst();
+        String program = plan.invocation().program().getFirst();
         if (!isUtf8(program) || Executables.find(environment, program).isPresent()) {
             return;
         }

@@ -24,7 +24,7 @@ final class ConsulProcess implements SupervisedCommand {
         this.plan = plan;
         this.joins = new JoinRenewal(plan, context);
         this.context = context;
-        this.command = plan.execution();
+        this.command = plan.invocation().execution();
     }
 
     JoinRenewal joins() {

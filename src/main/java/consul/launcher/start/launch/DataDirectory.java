@@ -117,7 +117,7 @@ public final class DataDirectory implements AutoCloseable {
             forgetReadiness(configured);
         }
         discardUnfinishedCopies();
-        problems(data, plan.identity()).forEach(problem -> log.warn(problem.line()));
+        problems(data, plan.membership().identity()).forEach(problem -> log.warn(problem.line()));
         finishInterruptedRecovery();
         markNewServer();
     }
@@ -231,7 +231,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /// Records that this server started without raft data, so that a restart in its first minutes doesn't forget that.
     private void markNewServer() {
-        Sourced<String> since = plan.identity().nodeMeta().get(AgentSelf.EMPTY_SINCE);
+        Sourced<String> since = plan.membership().identity().nodeMeta().get(AgentSelf.EMPTY_SINCE);
         if (since != null) {
             try {
                 new NewServerMark(data).write(Instant.parse(since.value()));

@@ -72,7 +72,7 @@ final class EmptyClusterGuard {
     }
 
     private boolean asksEc2() {
-        return plan.identity().instanceId().isPresent() && new FailSafe(settings).allowsRecoveryByTag();
+        return plan.membership().identity().instanceId().isPresent() && new FailSafe(settings).allowsRecoveryByTag();
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {
@@ -84,7 +84,8 @@ final class EmptyClusterGuard {
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     private List<AgentReport> taggedServers() {
-        var search = new CloudAutoJoin(settings, plan.identity(), context.runner(), plan.hasRoomForOperator());
+        var search =
+                new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
         ServerSearch found = search.askOperator(plan.discovery(), context.log());
         found.problems().forEach(context.log()::warn);
         ConsulApiSettings api = settings.consulApi();

@@ -38,7 +38,7 @@ final class JoinRenewal {
         this.plan = plan;
         this.context = context;
         this.changes = context.log().withoutRepetitions();
-        this.passed = plan.servers();
+        this.passed = plan.membership().servers();
     }
 
     /// What the running Consul was started with.
@@ -62,10 +62,10 @@ final class JoinRenewal {
 
     /// The command for a restart. Empty if no better addresses are known than those of the last start.
     Optional<ExecCommand> command() {
-        if (plan.servers().isEmpty()) {
+        if (plan.membership().servers().isEmpty()) {
             return Optional.empty();
         }
-        PassedServers first = plan.servers().get();
+        PassedServers first = plan.membership().servers().get();
         PassedServers current = next.orElseGet(() -> findCurrent(first));
         next = Optional.empty();
         List<Flag> flags = flags(current);
@@ -86,7 +86,7 @@ final class JoinRenewal {
 
     private CloudAutoJoin cloudAutoJoin() {
         Settings settings = context.settings().with(plan.discovery().implied());
-        return new CloudAutoJoin(settings, plan.identity(), context.runner(), plan.hasRoomForOperator());
+        return new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
     }
 
     /// A server can't wait for EC2: new servers may bootstrap a second cluster if it is away for a minute. It was a
@@ -101,12 +101,12 @@ final class JoinRenewal {
 
     private List<Flag> flags(PassedServers servers) {
         var agent = new AgentDefinition(context.settings().agent(), ExplicitSettings.of(plan.agentArguments()));
-        return AgentCommandBuilder.joinFlags(agent, plan.identity(), servers.addresses());
+        return AgentCommandBuilder.joinFlags(agent, plan.membership().identity(), servers.addresses());
     }
 
     /// The planned command without the first start's servers, and with these flags.
     private ExecCommand replace(PassedServers first, List<Flag> flags) {
-        ExecCommand planned = plan.execution();
+        ExecCommand planned = plan.invocation().execution();
         List<String> words = new ArrayList<>(planned.leading());
         List<String> outdated = Flag.wordsOf(plan.flagsFrom(first.addresses().origin()));
         int start = Collections.lastIndexOfSubList(words, outdated);

@@ -15,18 +15,19 @@ final class LaunchPlanLog {
     private LaunchPlanLog() {}
 
     static void write(LaunchPlan plan, Log log) {
-        if (!plan.startsAgent()) {
+        if (!plan.invocation().startsAgent()) {
             plan.warnings().forEach(log::warn);
             return;
         }
         log.info("consul-launcher " + Product.version());
         plan.warnings().forEach(log::warn);
         plan.protections().ifPresent(protections -> log.info(protections.summary()));
-        plan.notes().forEach(log::info);
-        plan.steps().forEach(step -> log.info(step.description()));
-        writeFlags(plan.flags(), log);
-        String mode = plan.mode() == Mode.SUPERVISE ? "supervised" : "in the launcher's place";
-        log.info("starting " + plan.shownProgram() + " as " + plan.privileges().describe() + ", " + mode);
+        plan.diagnostics().notes().forEach(log::info);
+        plan.invocation().steps().forEach(step -> log.info(step.description()));
+        writeFlags(plan.invocation().flags(), log);
+        String mode = plan.invocation().mode() == Mode.SUPERVISE ? "supervised" : "in the launcher's place";
+        log.info("starting " + plan.shownProgram() + " as "
+                + plan.invocation().privileges().describe() + ", " + mode);
     }
 
     static void writeFlags(List<Flag> flags, Log log) {

@@ -70,7 +70,7 @@ public final class RunCommand {
             }
             // Any other command, such as a shell, may start the launcher again and needs the secrets for that.
             List<String> withheld = plan.role().isPresent() ? ConsulProcess.WITHHELD_SECRETS : List.of();
-            return context.become(plan.execution(), arguments.size(), withheld);
+            return context.become(plan.invocation().execution(), arguments.size(), withheld);
         }
     }
 
@@ -120,7 +120,7 @@ public final class RunCommand {
     private boolean trySetUp(LaunchPlan plan, DataDirectory data) {
         CommandCheck.requireProgram(plan, environment);
         // Directories come first, since only one that exists can be locked.
-        for (SetupStep step : plan.steps()) {
+        for (SetupStep step : plan.invocation().steps()) {
             if (step.action() == SetupStep.Action.CREATE_DIRECTORY) {
                 apply(step);
             }
@@ -133,7 +133,7 @@ public final class RunCommand {
         if (plan.keepsData()) {
             data.takeOver();
         }
-        for (SetupStep step : plan.steps()) {
+        for (SetupStep step : plan.invocation().steps()) {
             if (step.action() != SetupStep.Action.CREATE_DIRECTORY) {
                 apply(step);
             }

@@ -19,7 +19,7 @@ import java.util.Optional;
 record SecretRenewal(LaunchPlan plan, LauncherContext context) {
 
     void run() {
-        for (SetupStep step : plan.steps()) {
+        for (SetupStep step : plan.invocation().steps()) {
             if (step.change() instanceof PassedSecrets secrets) {
                 secrets.renew(readAgain(), context.log());
             }

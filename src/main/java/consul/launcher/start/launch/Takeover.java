@@ -71,7 +71,7 @@ final class Takeover {
                 .plan(arguments)
                 .orThrow();
         if (known.isEmpty()) {
-            servers = plan.servers().filter(found -> !found.areMissing());
+            servers = plan.membership().servers().filter(found -> !found.areMissing());
             serversExpire = context.clock().instant().plus(SEARCH_LIFETIME);
         }
         return plan;
@@ -119,7 +119,7 @@ final class Takeover {
         if (client.peers() instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty()) {
             List<String> hosts = peers.stream().map(Member::host).sorted().toList();
             Origin origin = Origin.byDefault("the servers of the client that ran before");
-            servers = plan.servers().map(found -> found.withAddresses(hosts, origin));
+            servers = plan.membership().servers().map(found -> found.withAddresses(hosts, origin));
             serversExpire = Instant.MAX;
             changes.info("the servers for a takeover are " + String.join(", ", hosts));
         }

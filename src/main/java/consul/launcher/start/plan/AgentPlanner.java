@@ -48,19 +48,19 @@ final class AgentPlanner {
     private final Settings settings;
     private final IdentityLookup metadata;
     private final List<String> arguments;
-    private final Findings findings;
+    private final LaunchProblems problems;
     private final Diagnostics diagnostics;
     private final ContainerPlanner container;
     private final NetworkInterfaces interfaces;
 
-    AgentPlanner(LauncherContext context, IdentityLookup metadata, ContainerCommand command, Findings findings) {
+    AgentPlanner(LauncherContext context, IdentityLookup metadata, ContainerCommand command, LaunchProblems problems) {
         this.context = context;
         this.settings = context.settings();
         this.metadata = metadata;
         this.arguments = command.flags();
-        this.findings = findings;
-        this.diagnostics = findings.diagnostics();
-        this.container = new ContainerPlanner(context, command, findings);
+        this.problems = problems;
+        this.diagnostics = problems.diagnostics();
+        this.container = new ContainerPlanner(context, command, problems);
         this.interfaces = new NetworkInterfaces(context.runner());
     }
 
@@ -84,13 +84,13 @@ final class AgentPlanner {
         ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
-        new RaftStoreCheck(agent, context.runner(), findings).run(data);
+        new RaftStoreCheck(agent, context.runner(), problems).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.
         var rule = new IdentityRule(context, metadata, agent.role(), agent.explicit(), discovery, data);
-        Identity instance = new IdentityPlanner(cluster, agent, rule, findings).find();
-        if (findings.hasProblems()) {
-            return findings.refuse(agent.role(), data, discovery);
+        Identity instance = new IdentityPlanner(cluster, agent, rule, problems).find();
+        if (problems.hasProblems()) {
+            return problems.refuse(agent.role(), data, discovery);
         }
         var newServer = new NewServer(agent, cluster, data);
         Identity identity = newServer.withEmptySince(instance, context.clock().instant());
@@ -119,29 +119,22 @@ final class AgentPlanner {
                 .plan(data, generated.secrets(), identity)
                 .map(it -> it.withOperatorObstacle(operatorObstacle));
 
-        return new LaunchPlan(
+        var invocation = new LaunchPlan.Invocation(
                 /* startsAgent= */ true,
-                agent.role(),
-                data,
                 settings.container().mode(),
                 PROGRAM,
                 Stream.concat(flags.stream(), deferral.stream()).toList(),
                 user,
                 setup.steps(),
-                execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()),
-                identity,
-                discovery,
-                Optional.of(servers),
-                agentSetup,
-                diagnostics.notes(),
-                diagnostics.faults(),
-                diagnostics.warnings(),
-                agent.refusalToRejoin(data, context.clock().instant()));
+                execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
+        Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
+        var membership = new LaunchPlan.Membership(identity, Optional.of(servers), agentSetup, refusal);
+        return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }
 
     private List<Flag> addressFlags() {
         AddressFlags addresses = AddressFlags.of(settings.container(), interfaces);
-        findings.add(LaunchProblem.Kind.CONTAINER, addresses.interfaceProblems());
+        problems.add(LaunchProblem.Kind.CONTAINER, addresses.interfaceProblems());
         diagnostics.problems().addAll(addresses.syntaxProblems());
         diagnostics.notes().addAll(addresses.notices());
         return addresses.flags().stream()

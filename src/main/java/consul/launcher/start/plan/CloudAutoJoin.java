@@ -63,14 +63,14 @@ public record CloudAutoJoin(
     /// @param failsAtOnce whether the search ends without a wait. Consul ends its search before it tries any
     ///     address, and that takes a minute and a half where packets are dropped
     /// @param environment variables that make it fail at once
-    public record Obstacle(String text, boolean failsAtOnce, Map<String, String> environment) {
+    public record SearchObstacle(String text, boolean failsAtOnce, Map<String, String> environment) {
 
-        static Obstacle immediate(String text) {
-            return new Obstacle(text, true, Map.of());
+        static SearchObstacle immediate(String text) {
+            return new SearchObstacle(text, true, Map.of());
         }
 
-        static Obstacle slow(String text) {
-            return new Obstacle(text, false, Map.of());
+        static SearchObstacle slow(String text) {
+            return new SearchObstacle(text, false, Map.of());
         }
     }
 
@@ -81,7 +81,7 @@ public record CloudAutoJoin(
         if (!discovery.searchesByTag() || joinsByApi) {
             return PassedServers.NONE;
         }
-        Optional<Obstacle> obstacle = obstacle(discovery);
+        Optional<SearchObstacle> obstacle = obstacle(discovery);
         return obstacle.isEmpty() ? PassedServers.NONE : search(obstacle, discovery, warnings, log);
     }
 
@@ -97,7 +97,8 @@ public record CloudAutoJoin(
         return search(obstacle(discovery), discovery, warnings, log);
     }
 
-    private PassedServers search(Optional<Obstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
+    private PassedServers search(
+            Optional<SearchObstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
         List<String> addresses = findAddresses(discovery, warnings, log);
         return new PassedServers(new Sourced<>(addresses, Origin.metadata("EC2 API, by the servers' tag")), obstacle);
     }
@@ -120,13 +121,13 @@ public record CloudAutoJoin(
     }
 
     /// Empty if nothing is in the way of Consul's search.
-    public Optional<Obstacle> obstacle(Discovery discovery) {
+    public Optional<SearchObstacle> obstacle(Discovery discovery) {
         if (!asksDualStack()) {
             return Optional.empty();
         }
         Optional<Sourced<URI>> custom = settings.ec2Api().endpoint();
         if (custom.isPresent()) {
-            return Optional.of(Obstacle.immediate("this Consul can't search by tag while "
+            return Optional.of(SearchObstacle.immediate("this Consul can't search by tag while "
                     + custom.get().origin().detail() + " is set"));
         }
         Optional<Sourced<String>> region = settings.agent().region().or(identity::region);
@@ -136,7 +137,7 @@ public record CloudAutoJoin(
         URI endpoint = dualStackEndpoint(region.get().value());
         String searches = "this Consul searches by tag at " + endpoint.getHost();
         if (settings.ec2Api().proxies().of(endpoint).isPresent()) {
-            return Optional.of(Obstacle.slow(searches + ", which the proxy may not allow"));
+            return Optional.of(SearchObstacle.slow(searches + ", which the proxy may not allow"));
         }
         Reach reach = probe.apply(endpoint);
         if (reach == Reach.CONNECTED) {
@@ -144,16 +145,16 @@ public record CloudAutoJoin(
         }
         String text = searches + ", which can't be reached";
         if (reach == Reach.UNKNOWN_HOST) {
-            return Optional.of(Obstacle.immediate(text));
+            return Optional.of(SearchObstacle.immediate(text));
         }
         // The variable would end the search for other datacenters too, until Consul's next start.
         if (discovery.searchesWan() && hasFirstJoin(discovery)) {
-            return Optional.of(Obstacle.slow(text));
+            return Optional.of(SearchObstacle.slow(text));
         }
         // EC2's usual endpoint, since script checks and watch handlers inherit the variable.
         Map<String, String> environment = Map.of(
                 Variables.AWS_ENDPOINT_URL_EC2.name(), ipv4Endpoint(region.get().value()));
-        return Optional.of(new Obstacle(text, /* failsAtOnce= */ true, environment));
+        return Optional.of(new SearchObstacle(text, /* failsAtOnce= */ true, environment));
     }
 
     private static String ipv4Endpoint(String region) {

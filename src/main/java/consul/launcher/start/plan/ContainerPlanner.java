@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Plans what docker-entrypoint.sh does for every command: the user, the data directory, and the files to set up.
-record ContainerPlanner(LauncherContext context, ContainerCommand command, Findings findings) {
+record ContainerPlanner(LauncherContext context, ContainerCommand command, LaunchProblems problems) {
 
     /// The user that the command runs as.
     Privileges user() {
@@ -32,7 +32,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
             return new Privileges.Kept("not a Consul command");
         }
         UserChoice choice = consulUser();
-        findings.add(LaunchProblem.Kind.CONTAINER, choice.problems());
+        problems.add(LaunchProblem.Kind.CONTAINER, choice.problems());
         return choice.privileges();
     }
 
@@ -96,7 +96,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
     }
 
     private SetupPlanner.Plan reported(SetupPlanner.Plan setup) {
-        findings.add(LaunchProblem.Kind.DIRECTORY, setup.problems());
+        problems.add(LaunchProblem.Kind.DIRECTORY, setup.problems());
         return setup;
     }
 
@@ -105,7 +105,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
         Optional<String> text = context.settings().container().localConfig();
         if (text.isPresent()) {
             Optional<Problem> problem = ConfigurationText.checkForAgent(text.get(), command.flags());
-            problem.ifPresent(found -> findings.add(LaunchProblem.Kind.CONTAINER, List.of(found)));
+            problem.ifPresent(found -> problems.add(LaunchProblem.Kind.CONTAINER, List.of(found)));
         }
         return text;
     }
@@ -129,7 +129,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Findi
             return text;
         }
         Problem found = problem.get();
-        findings.diagnostics().warn(found.what() + ", so CONSUL_LOCAL_CONFIG isn't written; " + found.remedy());
+        problems.diagnostics().warn(found.what() + ", so CONSUL_LOCAL_CONFIG isn't written; " + found.remedy());
         return Optional.empty();
     }
 

@@ -18,6 +18,7 @@ import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupPlanner;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
+import consul.launcher.host.process.ExecCommand;
 import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.advice.FeatureCheck;
 import consul.launcher.start.context.IdentityRule;
@@ -35,17 +36,17 @@ final class GivenCommandPlanner {
     private final LauncherContext context;
     private final Settings settings;
     private final ContainerCommand command;
-    private final Findings findings;
+    private final LaunchProblems problems;
     private final Diagnostics diagnostics;
     private final ContainerPlanner container;
 
-    GivenCommandPlanner(LauncherContext context, ContainerCommand command, Findings findings) {
+    GivenCommandPlanner(LauncherContext context, ContainerCommand command, LaunchProblems problems) {
         this.context = context;
         this.settings = context.settings();
         this.command = command;
-        this.findings = findings;
-        this.diagnostics = findings.diagnostics();
-        this.container = new ContainerPlanner(context, command, findings);
+        this.problems = problems;
+        this.diagnostics = problems.diagnostics();
+        this.container = new ContainerPlanner(context, command, problems);
     }
 
     /// `consul agent …`: an agent whose whole command line the user gives. The launcher adds flags only for a
@@ -62,9 +63,9 @@ final class GivenCommandPlanner {
         ContainerPlanner.DataLocation location = container.dataLocation(List.of());
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, new GeneratedConfig());
-        new RaftStoreCheck(agent, context.runner(), findings).run(data);
-        if (findings.hasProblems()) {
-            return findings.refuse(agent.role(), data, discovery);
+        new RaftStoreCheck(agent, context.runner(), problems).run(data);
+        if (problems.hasProblems()) {
+            return problems.refuse(agent.role(), data, discovery);
         }
 
         Settings cluster = settings.with(discovery.implied());
@@ -77,7 +78,7 @@ final class GivenCommandPlanner {
         Identity identity = Identity.unknown();
         if (newServer.isSupervisedServer() && cluster.agent().tag().isPresent()) {
             var rule = new IdentityRule(context, metadata, agent.role(), agent.explicit(), discovery, data);
-            Identity instance = new IdentityPlanner(cluster, agent, rule, findings).withInstanceId(identity);
+            Identity instance = new IdentityPlanner(cluster, agent, rule, problems).withInstanceId(identity);
             identity = newServer.withEmptySince(instance, context.clock().instant());
         }
         List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());
@@ -87,25 +88,10 @@ final class GivenCommandPlanner {
         Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
                 .plan(data, List.of(), identity)
                 .map(it -> it.withOperatorObstacle(operatorObstacle));
-        return new LaunchPlan(
-                /* startsAgent= */ true,
-                agent.role(),
-                data,
-                settings.container().mode(),
-                command.words(),
-                flags,
-                user,
-                setup.steps(),
-                ContainerPlanner.execution(user, command.added(), command.given())
-                        .followedBy(Flag.wordsOf(flags)),
-                identity,
-                discovery,
-                /* servers= */ Optional.empty(),
-                agentSetup,
-                diagnostics.notes(),
-                diagnostics.faults(),
-                diagnostics.warnings(),
-                agent.refusalToRejoin(data, context.clock().instant()));
+        Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
+        var membership = new LaunchPlan.Membership(identity, /* servers= */ Optional.empty(), agentSetup, refusal);
+        LaunchPlan.Invocation invocation = invocation(settings.container().mode(), flags, user, setup);
+        return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }
 
     /// Another command of Consul, or another program. The launcher always replaces itself with such a command.
@@ -113,27 +99,20 @@ final class GivenCommandPlanner {
         Privileges user = container.user();
         Path data = container.dataLocation(List.of()).directory();
         SetupPlanner.Plan setup = container.setupForOtherCommand(user);
-        if (findings.hasProblems()) {
-            return findings.refuse(Optional.empty(), data, Discovery.NONE);
+        if (problems.hasProblems()) {
+            return problems.refuse(Optional.empty(), data, Discovery.NONE);
         }
-        return new LaunchPlan(
-                /* startsAgent= */ false,
-                /* role= */ Optional.empty(),
-                data,
-                Mode.EXEC,
-                command.words(),
-                /* flags= */ List.of(),
-                user,
-                setup.steps(),
-                ContainerPlanner.execution(user, command.added(), command.given()),
-                Identity.unknown(),
-                Discovery.NONE,
-                /* servers= */ Optional.empty(),
-                /* setup= */ Optional.empty(),
-                diagnostics.notes(),
-                diagnostics.faults(),
-                diagnostics.warnings(),
-                /* refusalToRejoin= */ Optional.empty());
+        var noMember =
+                new LaunchPlan.Membership(Identity.unknown(), Optional.empty(), Optional.empty(), Optional.empty());
+        LaunchPlan.Invocation invocation = invocation(Mode.EXEC, /* flags= */ List.of(), user, setup);
+        return new LaunchPlan(/* role= */ Optional.empty(), data, Discovery.NONE, invocation, noMember, diagnostics);
+    }
+
+    private LaunchPlan.Invocation invocation(Mode mode, List<Flag> flags, Privileges user, SetupPlanner.Plan setup) {
+        ExecCommand execution = ContainerPlanner.execution(user, command.added(), command.given())
+                .followedBy(Flag.wordsOf(flags));
+        return new LaunchPlan.Invocation(
+                command.startsAgent(), mode, command.words(), flags, user, setup.steps(), execution);
     }
 
     private void warnOfUnusedVariables() {

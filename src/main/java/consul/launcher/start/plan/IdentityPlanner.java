@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Finds the identity for an agent's launch by the [IdentityRule], and tells the user what came of it.
 ///
 /// @param settings including the tag that the agent's own configuration implies
-record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule rule, Findings findings) {
+record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule rule, LaunchProblems problems) {
 
     /// The identity is unknown if the service doesn't answer, or if its settings are wrong.
     Identity find() {
@@ -34,8 +34,8 @@ record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule ru
             }
             case IdentityRule.Unanswered(IdentityLookup.NotFound failure) -> {
                 var problem = new Problem("can't find out who this instance is", String.join("; ", failure.remedies()));
-                findings.add(LaunchProblem.Kind.METADATA, List.of(problem));
-                findings.diagnostics().warnings().addAll(failure.attempts());
+                problems.add(LaunchProblem.Kind.METADATA, List.of(problem));
+                problems.diagnostics().warnings().addAll(failure.attempts());
                 yield Identity.unknown();
             }
         };
@@ -54,10 +54,10 @@ record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule ru
         }
         String text = String.join(" and ", flags) + " not taken from metadata: " + reason;
         if (remedy.isPresent()) {
-            findings.diagnostics()
+            problems.diagnostics()
                     .warn(text + ". If that is intended, set CONSUL_METADATA=none. Otherwise: " + remedy.get());
         } else {
-            findings.diagnostics().note(text);
+            problems.diagnostics().note(text);
         }
     }
 

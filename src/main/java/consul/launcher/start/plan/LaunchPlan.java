@@ -1,6 +1,7 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.AgentArguments;
@@ -27,35 +28,46 @@ import java.util.stream.Collectors;
 /// Everything that a launch will do, decided but not done.
 ///
 /// @param role the agent's role; empty if the agent only prints its help
-/// @param program the words before the flags: `consul agent`, or the whole command as the user gave it
-/// @param flags the agent's flags; empty if the launcher adds none
-/// @param steps the changes to files and directories before the command runs
-/// @param execution the command that is run
-/// @param identity what the metadata service has reported about this instance
 /// @param discovery how the agent finds its cluster
-/// @param servers the addresses that the launcher has found for it; empty if the command takes no derived flags
-/// @param setup what its protections depend on; empty unless it is a server or a client
-/// @param settingsWarnings warnings about settings that are probably unintended, or won't work
-/// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
+/// @param diagnostics has no problems, since those refuse a launch
 public record LaunchPlan(
-        boolean startsAgent,
         Optional<AgentRole> role,
         Path dataDirectory,
-        ContainerSettings.Mode mode,
-        List<String> program,
-        List<Flag> flags,
-        Privileges privileges,
-        List<SetupStep> steps,
-        ExecCommand execution,
-        Identity identity,
         Discovery discovery,
-        Optional<PassedServers> servers,
-        Optional<AgentSetup> setup,
-        List<String> notes,
-        List<Problem> faults,
-        List<String> settingsWarnings,
-        Optional<String> refusalToRejoin)
+        Invocation invocation,
+        Membership membership,
+        Diagnostics diagnostics)
         implements LaunchPlanResult {
+
+    /// What is run, and how.
+    ///
+    /// @param program the words before the flags: `consul agent`, or the whole command as the user gave it
+    /// @param flags the agent's flags; empty if the launcher adds none
+    /// @param steps the changes to files and directories before the command runs
+    public record Invocation(
+            boolean startsAgent,
+            ContainerSettings.Mode mode,
+            List<String> program,
+            List<Flag> flags,
+            Privileges privileges,
+            List<SetupStep> steps,
+            ExecCommand execution) {}
+
+    /// What is known of the agent as a member of its cluster.
+    ///
+    /// @param servers the addresses that the launcher has found for it; empty if the command takes no derived flags
+    /// @param setup what its protections depend on; empty unless it is a server or a client
+    /// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
+    public record Membership(
+            Identity identity,
+            Optional<PassedServers> servers,
+            Optional<AgentSetup> setup,
+            Optional<String> refusalToRejoin) {}
+
+    @Override
+    public List<Problem> faults() {
+        return diagnostics.faults();
+    }
 
     @Override
     public List<LaunchProblem> problems() {
@@ -70,34 +82,38 @@ public record LaunchPlan(
     /// All warnings, for the log and for `plan`.
     public List<String> warnings() {
         List<String> ofProtections = protections().map(Protections::warnings).orElse(List.of());
-        List<String> warnings = new ArrayList<>(settingsWarnings);
-        for (Problem fault : faults) {
+        List<String> warnings = new ArrayList<>(diagnostics.warnings());
+        for (Problem fault : faults()) {
             if (ofProtections.stream().noneMatch(warning -> warning.endsWith(fault.line()))) {
                 warnings.add(fault.line());
             }
         }
         warnings.addAll(ofProtections);
-        refusalToRejoin.ifPresent(warnings::add);
+        membership.refusalToRejoin().ifPresent(warnings::add);
         return warnings;
     }
 
     /// The state of the protections, as far as it is known before the start.
     public Optional<Protections> protections() {
-        return setup.map(agent -> ProtectionRules.decide(agent, observations()));
+        return membership.setup().map(agent -> ProtectionRules.decide(agent, observations()));
     }
 
     /// What planning has seen of the protections' prerequisites.
     public Observations observations() {
-        Observations observed = setup.map(agent -> new OwnInstance(agent.variables(), identity).beforeStart())
+        Observations observed = membership
+                .setup()
+                .map(agent -> new OwnInstance(agent.variables(), membership.identity()).beforeStart())
                 .orElse(Observations.NONE);
-        return setup.flatMap(AgentSetup::operatorObstacle)
+        return membership
+                .setup()
+                .flatMap(AgentSetup::operatorObstacle)
                 .map(obstacle -> observed.with(Prerequisite.ROOM_FOR_OPERATOR.fails(obstacle)))
                 .orElse(observed);
     }
 
     /// Whether a supervising launcher may start an operator while Consul runs. The [MemoryPlanner] decides that.
     public boolean hasRoomForOperator() {
-        return setup.flatMap(AgentSetup::operatorObstacle).isEmpty();
+        return membership.setup().flatMap(AgentSetup::operatorObstacle).isEmpty();
     }
 
     /// Whether it is an agent whose data outlives it.
@@ -112,24 +128,26 @@ public record LaunchPlan(
 
     /// Whether the launcher, and not the user, has put this word on the command line.
     public boolean derives(String word) {
-        return flags.stream()
+        return invocation.flags().stream()
                 .filter(flag -> !flag.origin().equals(Origin.argument()))
                 .anyMatch(flag -> flag.words().contains(word));
     }
 
     public List<Flag> flagsFrom(Origin origin) {
-        return flags.stream().filter(flag -> flag.origin().equals(origin)).toList();
+        return invocation.flags().stream()
+                .filter(flag -> flag.origin().equals(origin))
+                .toList();
     }
 
     /// What follows `agent` on the command line of an agent.
     public List<String> agentArguments() {
-        List<String> words = execution.words();
+        List<String> words = invocation.execution().words();
         return words.subList(words.indexOf("agent") + 1, words.size());
     }
 
     /// The program for display: secrets masked, and words with spaces in quotes.
     public String shownProgram() {
-        return shown(SecretMasker.words(program));
+        return shown(SecretMasker.words(invocation.program()));
     }
 
     public static String shown(List<String> words) {

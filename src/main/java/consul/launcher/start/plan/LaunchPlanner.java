@@ -27,17 +27,17 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Op
     /// @param arguments the container's arguments
     public LaunchPlanResult plan(List<String> arguments) {
         ContainerCommand command = ContainerCommand.parse(arguments, this::help);
-        Findings findings = new Findings();
+        LaunchProblems problems = new LaunchProblems();
         // A mistake in an agent's settings doesn't stop any other command.
         if (command.startsAgent()) {
             Settings settings = context.settings();
-            checkContainer(settings, findings.diagnostics());
-            findings.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
+            checkContainer(settings, problems.diagnostics());
+            problems.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
         }
         return switch (command.kind()) {
-            case AGENT -> new AgentPlanner(context, metadata, command, findings).plan(knownServers);
-            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, findings).planAgent(metadata);
-            case CONSUL, OTHER -> new GivenCommandPlanner(context, command, findings).planOther();
+            case AGENT -> new AgentPlanner(context, metadata, command, problems).plan(knownServers);
+            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, problems).planAgent(metadata);
+            case CONSUL, OTHER -> new GivenCommandPlanner(context, command, problems).planOther();
         };
     }
 

@@ -11,7 +11,7 @@ import java.util.Set;
 /// The addresses that Consul joins in addition to its own search by tag.
 ///
 /// @param obstacle why that search fails; empty if it works, or if the agent doesn't depend on it
-public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJoin.Obstacle> obstacle) {
+public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJoin.SearchObstacle> obstacle) {
 
     public static final PassedServers NONE =
             new PassedServers(new Sourced<>(List.of(), Origin.byDefault("no search")), Optional.empty());
@@ -27,7 +27,7 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
 
     /// Whether Consul goes straight to these addresses, since its own search fails at once.
     public boolean areTriedAtOnce() {
-        return obstacle.filter(CloudAutoJoin.Obstacle::failsAtOnce).isPresent() && !areMissing();
+        return obstacle.filter(CloudAutoJoin.SearchObstacle::failsAtOnce).isPresent() && !areMissing();
     }
 
     /// Keeps the earlier addresses if this search has found none.
@@ -44,7 +44,7 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
     /// The variables for Consul. Without addresses its own search is left alone, since that is its only chance.
     public Map<String, String> environment() {
         return obstacle.filter(_ -> !areMissing())
-                .map(CloudAutoJoin.Obstacle::environment)
+                .map(CloudAutoJoin.SearchObstacle::environment)
                 .orElse(Map.of());
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Keeps a server from starting if it would ignore its raft log in `raft/wal`. A Consul that doesn't use that directory
 /// creates `raft/raft.db` beside it, and from then on every version reads that file instead.
-record RaftStoreCheck(AgentDefinition agent, CommandRunner runner, Findings findings) {
+record RaftStoreCheck(AgentDefinition agent, CommandRunner runner, LaunchProblems problems) {
 
     private static final String BACKEND = "raft_logstore.backend";
 
@@ -60,12 +60,12 @@ record RaftStoreCheck(AgentDefinition agent, CommandRunner runner, Findings find
         if (isOnlyServer) {
             refuse(what, "move the one that you give up out of the directory raft");
         } else {
-            findings.diagnostics().warn(what + ": once this server is healthy, move " + stores.wal() + " away");
+            problems.diagnostics().warn(what + ": once this server is healthy, move " + stores.wal() + " away");
         }
     }
 
     private void refuse(String what, String remedy) {
         var problem = new Problem(what, remedy + "; see " + Docs.runbook("two-raft-logs"));
-        findings.add(LaunchProblem.Kind.CONTAINER, List.of(problem));
+        problems.add(LaunchProblem.Kind.CONTAINER, List.of(problem));
     }
 }

@@ -154,7 +154,7 @@ public final class Dispatcher implements Operators {
                 process.fulfilled(stepOf(reply.duty()));
                 replied(reply);
             }
-            case Message.Diagnosis diagnosis -> diagnosis.logIfNew(log);
+            case Message.FaultReport report -> report.logIfNew(log);
             case Message.Observed(Observation seen) -> observations.accept(seen);
             case Message.StopConsul _ -> process.send(stopConsul(process));
             case Message.StartConsul(String plan) -> process.send(startConsul(plan, process));

@@ -41,7 +41,8 @@ public record ServerSearch(List<String> addresses, List<String> problems) {
         operator.send(new Call(Duty.FIND_SERVERS, need, 0, Optional.empty(), Json.newObject()));
         List<String> problems = new ArrayList<>();
         for (Optional<Message> next = operator.receive(); next.isPresent(); next = operator.receive()) {
-            if (next.get() instanceof Message.Diagnosis found && !found.fault().isEmpty()) {
+            if (next.get() instanceof Message.FaultReport found
+                    && !found.fault().isEmpty()) {
                 faults.add(found.topic(), found.fault());
                 problems.add(found.line());
             }

@@ -63,19 +63,19 @@ public record ClusterStatus(
     public record Clients(long alive, long failed) {}
 
     /// A protection's state in words, and whether that needs no attention.
-    public record Verdict(boolean good, String text) {}
+    public record Summary(boolean good, String text) {}
 
     /// @param section the runbook's section for this finding
     public record Finding(Level level, String text, String section) {}
 
-    public Verdict snapshots() {
+    public Summary snapshots() {
         ProtectionState state = protections.of(Protection.SNAPSHOTS);
-        return new Verdict(state.isOn() || state.kind() == ProtectionState.Kind.OFF, state.line());
+        return new Summary(state.isOn() || state.kind() == ProtectionState.Kind.OFF, state.line());
     }
 
-    public Verdict recovery() {
+    public Summary recovery() {
         ProtectionState state = protections.of(Protection.RECOVERY);
-        return new Verdict(state.isOn() || !expectsRecovery, state.line());
+        return new Summary(state.isOn() || !expectsRecovery, state.line());
     }
 
     private boolean isLate(Protection protection) {

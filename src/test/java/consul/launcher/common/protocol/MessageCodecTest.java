@@ -24,7 +24,7 @@ final class MessageCodecTest {
         return List.of(
                 new Message.Assignment(Map.of("A", "ä \"b\"", "EMPTY", ""), "i-1", "eu-west-1", "id", time),
                 new Message.Assignment(Map.of(), "", "", "", time),
-                new Message.Diagnosis("topic", "", "it works"),
+                new Message.FaultReport("topic", "", "it works"),
                 new Message.Call(Duty.QUORUM, need, 3, Optional.of(time), notes),
                 new Message.Call(Duty.REJOIN, need, 0, Optional.empty(), Json.newObject()),
                 new Message.Reply(Duty.SNAPSHOT, new Next.After(Duration.ofMillis(-1500)), notes),

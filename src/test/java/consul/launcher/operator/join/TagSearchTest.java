@@ -51,7 +51,7 @@ final class TagSearchTest {
     private void searchInNewOperator(DescribeInstancesResult answer) {
         TaggedInstances ec2 = () -> answer;
         var tag = new AgentSettings.Tag("Role", "consul");
-        var search = new TagSearch(ec2, tag, diagnosis -> diagnosis.logIfNew(launchersLog));
+        var search = new TagSearch(ec2, tag, report -> report.logIfNew(launchersLog));
         assertEquals(answer, search.tagged(Duration.ZERO));
     }
 }

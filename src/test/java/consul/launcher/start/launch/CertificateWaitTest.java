@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Sourced;
-import consul.launcher.start.plan.CloudAutoJoin.Obstacle;
+import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
 import consul.launcher.start.plan.PassedServers;
 import consul.launcher.testkit.RecordedLog;
 import java.time.Instant;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 
 final class CertificateWaitTest implements CertificateWait.Client {
 
-    private static final Optional<Obstacle> NO_OBSTACLE = Optional.empty();
-    private static final Optional<Obstacle> FAILS = Optional.of(new Obstacle("fails", true, Map.of()));
-    private static final Optional<Obstacle> PROXY = Optional.of(new Obstacle("may wait", false, Map.of()));
-    private static final Optional<Obstacle> HANGS =
-            Optional.of(new Obstacle("hangs", true, Map.of("VARIABLE", "ends it")));
+    private static final Optional<SearchObstacle> NO_OBSTACLE = Optional.empty();
+    private static final Optional<SearchObstacle> FAILS = Optional.of(new SearchObstacle("fails", true, Map.of()));
+    private static final Optional<SearchObstacle> PROXY = Optional.of(new SearchObstacle("may wait", false, Map.of()));
+    private static final Optional<SearchObstacle> HANGS =
+            Optional.of(new SearchObstacle("hangs", true, Map.of("VARIABLE", "ends it")));
 
     private Instant now = Instant.EPOCH;
     private final CertificateWait wait =
@@ -110,7 +110,7 @@ final class CertificateWaitTest implements CertificateWait.Client {
         assertEquals(1, searches);
     }
 
-    private static PassedServers servers(Optional<Obstacle> obstacle, String... addresses) {
+    private static PassedServers servers(Optional<SearchObstacle> obstacle, String... addresses) {
         return new PassedServers(new Sourced<>(List.of(addresses), Origin.byDefault("a search")), obstacle);
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Collects the problems, warnings and notes of one planning, so that the user sees them all at once.
-final class Findings {
+final class LaunchProblems {
 
     private final List<LaunchProblem> problems = new ArrayList<>();
     private final Diagnostics diagnostics = new Diagnostics();
