@@ -89,13 +89,6 @@ public final class RunningAgents {
         }
     }
 
-    /// The arguments after `agent` of each running agent, in no order. Empty if `/proc` can't be read.
-    ///
-    /// @param proc where the proc file system is mounted
-    public static List<List<String>> arguments(Path proc) {
-        return all(proc).stream().map(Agent::arguments).toList();
-    }
-
     /// The running agents, in no order. Empty where `/proc` can't be read.
     ///
     /// @param proc where the proc file system is mounted

@@ -61,10 +61,10 @@ record DataLossEstimate(Instant from, Instant until, String extent, String reaso
                 from,
                 until,
                 "at most " + seconds(from, until) + " s of acknowledged writes",
-                seconds(from, contact) + " s up to " + complete
-                        + ", when this server's log was last known to be complete, and "
-                        + seconds(contact, until) + " s that EC2 took to say terminated, until " + until
-                        + ", in which writes are lost only if the dead servers went on without this one");
+                seconds(from, contact) + " s before " + complete
+                        + ", when this server last compared its log with the leader's, and "
+                        + seconds(contact, until) + " s more until EC2 said terminated at " + until
+                        + ". Writes of the second part exist only if the dead servers went on without the survivors");
     }
 
     /// @param survivors the best log first

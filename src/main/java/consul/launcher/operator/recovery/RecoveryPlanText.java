@@ -46,7 +46,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
 
     private String configuration() {
         StringBuilder text = new StringBuilder(
-                "New configuration (the best log is the only voter; the others follow it, and Consul promotes them)\n");
+                "New configuration (the survivor with the highest term, then index, votes; the others take its log)\n");
         for (AgentReport survivor : plan.survivors()) {
             String role = survivor.equals(plan.voter()) ? "voter" : "non-voter";
             RaftStats log = survivor.raft();
@@ -59,8 +59,9 @@ record RecoveryPlanText(RecoveryPlan plan) {
     private String loss() {
         RaftStats log = plan.voter().raft();
         long uncommitted = Math.max(0, log.lastIndex() - log.commitIndex());
-        return "Loss: " + plan.loss().text() + "\nThe voter's whole log becomes valid, with " + uncommitted
-                + " entries at its end that are not known to have been acknowledged\n";
+        String kept = "The last " + uncommitted + " entries of the voter's log are kept, though the cluster may never"
+                + " have acknowledged them\n";
+        return "Loss: " + plan.loss().text() + "\n" + (uncommitted > 0 ? kept : "");
     }
 
     private String steps() {
@@ -69,7 +70,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
         return """
                 What the launcher on %s does when the plan is applied
                   it stops Consul
-                  it checks the cluster again, and goes on only if the plan is the same
+                  it checks the cluster again; if the plan has changed, it only starts Consul again
                   it copies %s/raft to %s
                   it writes %s:
                 %s
@@ -149,6 +150,6 @@ record RecoveryPlanText(RecoveryPlan plan) {
             return Optional.empty();
         }
         String withAuto = plan.isVoterHere() ? " (with auto it would)" : "";
-        return Optional.of("CONSUL_QUORUM_RECOVERY is advise" + withAuto);
+        return Optional.of("CONSUL_QUORUM_RECOVERY=advise" + withAuto);
     }
 }

@@ -52,7 +52,7 @@ final class RecoveryLogTest {
 
         recover();
 
-        it.said.assertHas("known to be complete");
+        it.said.assertHas("last compared its log");
         assertNotLogged("456789");
     }
 

@@ -26,17 +26,16 @@ class RecoveryPlanTest {
                   voter     id-a  i-0000000a at 2026-11-22T11:58:35Z and 2026-11-22T11:59:10Z
                   voter     id-b  i-0000000b at 2026-11-22T11:58:35Z and 2026-11-22T11:59:10Z
 
-                New configuration (the best log is the only voter; the others follow it, and Consul promotes them)
+                New configuration (the survivor with the highest term, then index, votes; the others take its log)
                   voter     id-c  i-0000000c  10.0.0.12:8300  last entry: term 5, index 100
 
-                Loss: at most 10 s of acknowledged writes: 5 s up to 2026-11-22T11:58:30Z, when this server's log \
-                was last known to be complete, and 5 s that EC2 took to say terminated, until 2026-11-22T11:58:35Z, in \
-                which writes are lost only if the dead servers went on without this one
-                The voter's whole log becomes valid, with 0 entries at its end that are not known to have been acknowledged
+                Loss: at most 10 s of acknowledged writes: 5 s before 2026-11-22T11:58:30Z, when this server last \
+                compared its log with the leader's, and 5 s more until EC2 said terminated at 2026-11-22T11:58:35Z. \
+                Writes of the second part exist only if the dead servers went on without the survivors
 
                 What the launcher on i-0000000c does when the plan is applied
                   it stops Consul
-                  it checks the cluster again, and goes on only if the plan is the same
+                  it checks the cluster again; if the plan has changed, it only starts Consul again
                   it copies /consul/data/raft to /consul/data/raft-before-HASH
                   it writes /consul/data/raft/peers.json:
                     [
@@ -85,7 +84,7 @@ class RecoveryPlanTest {
                 .settings(it -> new RecoverySettings(RecoveryMode.ADVISE, it.confirmation(), it.maxLoss(), it.tag()))
                 .plan();
         assertTrue(plan.text().endsWith("""
-                The launcher won't apply this plan by itself: CONSUL_QUORUM_RECOVERY is advise (with auto it would)
+                The launcher won't apply this plan by itself: CONSUL_QUORUM_RECOVERY=advise (with auto it would)
                 There is no leader until you apply it
                 To apply it yourself, run this in the Consul container on i-0000000c. It asks you to confirm:
                   %s
@@ -124,7 +123,7 @@ class RecoveryPlanTest {
     void saysHowMuchOfTheLogWasPerhapsNeverAcknowledged() {
         RaftStats ahead = Scene.raft(5, 100, 93, Scene.of("abc").raft(5, 100).configuration());
         RecoveryPlan plan = Scene.drill().ownRaft(ahead).plan();
-        assertTrue(plan.text().contains("with 7 entries at its end"), plan.text());
+        assertTrue(plan.text().contains("The last 7 entries of the voter"), plan.text());
         assertFalse(plan.text().contains("{}"));
     }
 }
