@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The `consul-launcher` command: finds the subcommand, and turns whatever stops it into an exit code and log lines.
-final class Launcher {
-
-    private final LauncherContext context;
-
-    Launcher(LauncherContext context) {
-        this.context = context;
-    }
+record Launcher(LauncherContext context) {
 
     /// Runs a subcommand to its end and returns the exit code.
     int run(List<String> arguments) {

@@ -16,7 +16,6 @@ import consul.launcher.watch.protection.Protections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// `plan [ARGS…] [--json]`: prints what `run` would do, with secrets masked, and changes nothing.
@@ -63,35 +62,32 @@ record PlanCommand(LauncherContext context) {
 
     /// Without such an agent the command is empty, for which `run` starts plain `consul`.
     private List<String> commandOfRunningAgent() {
-        Optional<List<String>> command = AgentLocator.process(context).map(AgentLocator::commandOf);
-        if (command.isEmpty()) {
-            context.log()
-                    .info("no arguments are given, and no single agent runs here: for a server's plan use"
-                            + " consul-launcher plan agent -server");
-        }
-        return command.orElse(List.of());
+        return AgentLocator.process(context).map(AgentLocator::commandOf).orElseGet(() -> {
+            context.log().info("no single agent runs here: for a server's plan use consul-launcher plan agent -server");
+            return List.of();
+        });
     }
 
     private static String text(LaunchPlan plan) {
-        String user = switch (plan.invocation().privileges()) {
+        LaunchPlan.Invocation invocation = plan.invocation();
+        String user = switch (invocation.privileges()) {
             case Privileges.Dropped to ->
                 to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by "
                         + to.prefix().getFirst();
             case Privileges.Kept kept -> "the current one (" + kept.why() + ")";
         };
-        StringBuilder text = new StringBuilder(
-                """
+        StringBuilder text = new StringBuilder("""
                 command  %s
                 user     %s
                 mode     %s
-                """.formatted(plan.shownProgram(), user, lower(plan.invocation().mode())));
-        flagTable(text, SecretMasker.flags(plan.invocation().flags()));
+                """.formatted(plan.shownProgram(), user, lower(invocation.mode())));
+        flagTable(text, SecretMasker.flags(invocation.flags()));
         section(
                 text,
                 "before the start",
-                plan.invocation().steps().stream().map(SetupStep::description).toList());
+                invocation.steps().stream().map(SetupStep::description).toList());
         section(text, "warnings", plan.warnings());
-        section(text, "notes", plan.diagnostics().notes());
+        section(text, "notes", plan.notes());
         section(text, "protections", plan.protections().map(Protections::lines).orElse(List.of()));
         return text.toString();
     }
@@ -124,24 +120,17 @@ record PlanCommand(LauncherContext context) {
     }
 
     private static String json(LaunchPlan plan) {
+        LaunchPlan.Invocation invocation = plan.invocation();
         return JsonText.of(JsonText.object(
-                "argv",
-                        SecretMasker.wordsForPrograms(
-                                plan.invocation().execution().words()),
-                "mode", plan.invocation().mode(),
-                "user", user(plan.invocation().privileges()),
-                "environment", plan.invocation().execution().environment(),
-                "files",
-                        plan.invocation().steps().stream()
-                                .map(PlanCommand::file)
-                                .toList(),
-                "flags", SecretMasker.flagsForPrograms(plan.invocation().flags()),
+                "argv", SecretMasker.wordsForPrograms(invocation.execution().words()),
+                "mode", invocation.mode(),
+                "user", user(invocation.privileges()),
+                "environment", invocation.execution().environment(),
+                "files", invocation.steps().stream().map(PlanCommand::file).toList(),
+                "flags", SecretMasker.flagsForPrograms(invocation.flags()),
                 "protections", plan.protections().map(JsonText::protections).orElse(Map.of()),
                 "warnings", plan.warnings().stream().map(UrlMasker::inText).toList(),
-                "notes",
-                        plan.diagnostics().notes().stream()
-                                .map(UrlMasker::inText)
-                                .toList()));
+                "notes", plan.notes().stream().map(UrlMasker::inText).toList()));
     }
 
     private static Object user(Privileges privileges) {

@@ -137,7 +137,7 @@ public final class AgentWatch implements SupervisorListener {
     }
 
     private boolean isServerThatLeavesOnSignal(WatchedAgent agent) {
-        return agent.profile().isServer() && agent.leaveSignals().contains(stopSignal);
+        return agent.profile().isServer() && agent.stopping().leaveSignals().contains(stopSignal);
     }
 
     private boolean isDrained(AgentProfile agent) {

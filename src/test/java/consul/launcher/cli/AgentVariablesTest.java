@@ -35,16 +35,20 @@ final class AgentVariablesTest {
     void eachVariableOfTheContainerAndTheAgentDeclaresWhatAWrongValueDoes() {
         List<Variable<?>> undeclared = Stream.of(Part.CONTAINER, Part.AGENT)
                 .flatMap(part -> Variables.of(part).stream())
-                .filter(variable -> variable.ifWrong().isEmpty())
+                .filter(variable -> variable.ifWrong().isEmpty() && canBeWrong(variable))
                 .toList();
 
         assertEquals(List.of(), undeclared, "add ifWrong or ifWrongEndStart to the declaration");
     }
 
+    private static boolean canBeWrong(Variable<?> variable) {
+        String nonsense = "'= " + Environment.UNREADABLE;
+        return new Environment(Map.of(variable.name(), nonsense)).isWrong(variable);
+    }
+
     static Stream<Variable<?>> variablesWithAFlag() {
         return Variables.of(Part.AGENT).stream()
-                .filter(variable ->
-                        new AgentSettings(new Environment(Map.of(variable.name(), "x"))).isSet(variable.name()));
+                .filter(variable -> new AgentSettings(new Environment(Map.of(variable.name(), "x"))).isSet(variable));
     }
 
     @ParameterizedTest

@@ -142,7 +142,7 @@ final class SecureSettingsTest {
         PlannedAgent agent = plan().starts();
 
         assertEquals(List.of(prefixes.split(",")), agent.settings().security().readablePrefixes());
-        List<String> notes = agent.result().orThrow().diagnostics().notes();
+        List<String> notes = agent.result().orThrow().notes();
         String listed = "begin with '" + prefixes.replace(",", "', '") + "'";
         assertTrue(notes.stream().anyMatch(note -> note.endsWith(listed)), notes::toString);
     }

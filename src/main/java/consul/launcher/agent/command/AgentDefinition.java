@@ -5,6 +5,7 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.data.ServerMetadata;
 import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.host.metadata.IdentityField;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -69,9 +70,9 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
 
     /// Whether any setting tells the agent whom to join.
     public boolean joins() {
-        return variables.isSet(AgentSettings.TAG_KEY)
-                || variables.isSet(AgentSettings.TAG_VALUE)
-                || variables.isSet(AgentSettings.RETRY_JOIN)
+        return variables.isSet(Variables.TAG_KEY)
+                || variables.isSet(Variables.TAG_VALUE)
+                || variables.isSet(Variables.CONSUL_RETRY_JOIN)
                 || explicit.has(ConsulOption.RETRY_JOIN)
                 || explicit.has("-join", "start_join", "auto_config.server_addresses");
     }

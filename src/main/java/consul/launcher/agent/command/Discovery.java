@@ -44,7 +44,7 @@ public record Discovery(
         Map<String, String> implied = new TreeMap<>();
         int servers = explicit.expectedServers().orElse(0);
         if (servers > 0) {
-            implied.put(AgentSettings.BOOTSTRAP_EXPECT, Integer.toString(servers));
+            implied.put(Variables.BOOTSTRAP_EXPECT.name(), Integer.toString(servers));
         }
 
         int httpsPort = explicit.port("https", -1);
@@ -63,7 +63,7 @@ public record Discovery(
             }
         } else {
             implied.putAll(tagVariables(searches, diagnostics));
-            searchesByTag = implied.containsKey(AgentSettings.TAG_KEY);
+            searchesByTag = implied.containsKey(Variables.TAG_KEY.name());
         }
         boolean hasOwnPace = explicit.has(ConsulOption.RETRY_INTERVAL) || explicit.has(ConsulOption.RETRY_MAX);
         boolean guardsApi = explicit.isOn("acl.enabled")
@@ -88,11 +88,11 @@ public record Discovery(
 
     /// What the user tells Consul to join.
     private static List<Setting> entries(ExplicitSettings explicit, AgentSettings variables) {
-        if (explicit.insteadOf(AgentSettings.RETRY_JOIN).isPresent()) {
+        if (explicit.insteadOf(Variables.CONSUL_RETRY_JOIN).isPresent()) {
             return explicit.retryJoin();
         }
         return variables.retryJoin().stream()
-                .map(entry -> new Setting(entry, AgentSettings.RETRY_JOIN))
+                .map(entry -> new Setting(entry, Variables.CONSUL_RETRY_JOIN.name()))
                 .toList();
     }
 
@@ -114,9 +114,9 @@ public record Discovery(
         }
         diagnostics.note("the servers' tag is " + shown(tag.get()) + ", from " + first.by());
         Map<String, String> variables = new TreeMap<>();
-        variables.put(AgentSettings.TAG_KEY, tag.get().key());
-        variables.put(AgentSettings.TAG_VALUE, tag.get().value());
-        region.ifPresent(name -> variables.put(AgentSettings.REGION, name));
+        variables.put(Variables.TAG_KEY.name(), tag.get().key());
+        variables.put(Variables.TAG_VALUE.name(), tag.get().value());
+        region.ifPresent(name -> variables.put(Variables.AWS_REGION.name(), name));
         return variables;
     }
 

@@ -6,6 +6,7 @@ import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.metadata.Identity;
@@ -46,7 +47,7 @@ record JoinFlags(
     }
 
     List<Flag> byList() {
-        return join(agent.variables().retryJoin(), Origin.variable(AgentSettings.RETRY_JOIN));
+        return join(agent.variables().retryJoin(), Variables.CONSUL_RETRY_JOIN.origin());
     }
 
     List<Flag> byFoundServers() {
@@ -64,13 +65,13 @@ record JoinFlags(
     /// The note for an overridden tag; none if it isn't set.
     List<String> unusedTag() {
         AgentSettings variables = agent.variables();
-        boolean isSet = variables.isSet(AgentSettings.TAG_KEY) || variables.isSet(AgentSettings.TAG_VALUE);
+        boolean isSet = variables.isSet(Variables.TAG_KEY) || variables.isSet(Variables.TAG_VALUE);
         return isSet ? List.of("-retry-join by TAG_KEY and TAG_VALUE not passed") : List.of();
     }
 
     /// The note for an overridden `CONSUL_RETRY_JOIN`; none if it isn't set.
     List<String> unusedList() {
-        boolean isSet = agent.variables().isSet(AgentSettings.RETRY_JOIN);
+        boolean isSet = agent.variables().isSet(Variables.CONSUL_RETRY_JOIN);
         return isSet ? List.of("-retry-join by CONSUL_RETRY_JOIN not passed") : List.of();
     }
 
@@ -87,7 +88,7 @@ record JoinFlags(
             diagnostics.warn(
                     "in awsvpc mode a server has an address of its own, but TAG_KEY and TAG_VALUE lead other agents to"
                             + " its instance's address: use host mode, or put a DNS name of the servers in "
-                            + AgentSettings.RETRY_JOIN);
+                            + Variables.CONSUL_RETRY_JOIN);
         }
     }
 

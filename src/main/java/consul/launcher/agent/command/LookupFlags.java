@@ -4,7 +4,6 @@ import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
-import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.time.Duration;
@@ -21,7 +20,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
     /// This key doesn't apply to services and nodes.
     private static final String QUERY_MAX_AGE = "-hcl=dns_config{cache_max_age=\"1s\"}";
 
-    private static final String NOT_FOR_DNS = AgentSettings.STALE_LOOKUPS + " not used for DNS: ";
+    private static final String NOT_FOR_DNS = Variables.CONSUL_STALE_LOOKUPS + " not used for DNS: ";
 
     /// The agent watches each name that was looked up, and keeps the last answer while no server gives a new one.
     List<Flag> dnsCache() {
@@ -40,7 +39,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
             diagnostics.warn(NOT_FOR_DNS + fault.get());
             return List.of();
         }
-        Origin origin = Origin.variable(AgentSettings.STALE_LOOKUPS);
+        Origin origin = Variables.CONSUL_STALE_LOOKUPS.origin();
         Flag cache = Flag.of(origin, AgentArguments.DNS_CACHE);
         if (agent.explicit().has(ConsulOption.DNS_CACHE_MAX_AGE)) {
             return List.of(cache);
@@ -54,7 +53,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
             return List.of();
         }
         String setting = "discovery_max_stale=\"" + ANY_AGE + "\"";
-        return List.of(Flag.of(Origin.variable(AgentSettings.STALE_LOOKUPS), "-hcl=" + setting));
+        return List.of(Flag.of(Variables.CONSUL_STALE_LOOKUPS.origin(), "-hcl=" + setting));
     }
 
     /// With host networking all applications count as one API client for Consul, and each blocking query holds a

@@ -6,7 +6,7 @@ import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.IpAddress;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
@@ -87,7 +87,7 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
         if (agent.isServer() && agent.joinsByTagOnly() && bindsElsewhere) {
             diagnostics.warn("TAG_KEY and TAG_VALUE lead other agents to " + address
                     + ", the instance's first address, where this server doesn't listen (" + bind.by()
-                    + "): bind to that address, or list the servers' addresses in " + AgentSettings.RETRY_JOIN);
+                    + "): bind to that address, or list the servers' addresses in " + Variables.CONSUL_RETRY_JOIN);
         }
     }
 

@@ -1,7 +1,6 @@
 package consul.launcher.agent.command;
 
 import consul.launcher.agent.config.Flag;
-import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
@@ -15,14 +14,14 @@ record RoleFlags(AgentDefinition agent) {
         if (!agent.isServer()) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.variable(AgentSettings.SERVER), "-server"));
+        return List.of(Flag.of(Variables.CONSUL_SERVER.origin(), "-server"));
     }
 
     List<Flag> ui() {
         if (!agent.variables().ui().orElse(false)) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.variable(AgentSettings.UI), "-ui"));
+        return List.of(Flag.of(Variables.CONSUL_UI.origin(), "-ui"));
     }
 
     List<Flag> uiOfServer() {
@@ -39,7 +38,7 @@ record RoleFlags(AgentDefinition agent) {
         if (servers.isEmpty() || bootstrapsAlone || !agent.mayBeServer()) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.variable(AgentSettings.BOOTSTRAP_EXPECT), "-bootstrap-expect=" + servers.get()));
+        return List.of(Flag.of(Variables.BOOTSTRAP_EXPECT.origin(), "-bootstrap-expect=" + servers.get()));
     }
 
     /// Keeps a failed server as a voter until its replacement is a voter. Otherwise autopilot removes a server that is
@@ -72,11 +71,11 @@ record RoleFlags(AgentDefinition agent) {
         if (mode == LeaveMode.AUTO || isDefault) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.variable(AgentSettings.LEAVE), "-hcl=leave_on_terminate=" + leaves));
+        return List.of(Flag.of(Variables.CONSUL_LEAVE.origin(), "-hcl=leave_on_terminate=" + leaves));
     }
 
     /// The note for an overridden `CONSUL_LEAVE`; none if the variable wouldn't have produced a flag.
     List<String> unusedLeave() {
-        return leaveOnTerminate().isEmpty() ? List.of() : List.of(AgentSettings.LEAVE + " not passed on");
+        return leaveOnTerminate().isEmpty() ? List.of() : List.of(Variables.CONSUL_LEAVE + " not passed on");
     }
 }

@@ -1,9 +1,9 @@
 package consul.launcher.agent.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
+import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.GeneratedConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -212,22 +212,22 @@ public final class ExplicitSettings {
     }
 
     /// The Consul setting that overrides one of the launcher's variables, which then has no effect.
-    public Optional<Setting> insteadOf(String variable) {
-        if (variable.equals(AgentSettings.SERVER)) {
+    public Optional<Setting> insteadOf(Variable<?> variable) {
+        if (variable.equals(Variables.CONSUL_SERVER)) {
             return find(ConsulOption.SERVER);
         }
-        if (variable.equals(AgentSettings.UI)) {
+        if (variable.equals(Variables.CONSUL_UI)) {
             return find(ConsulOption.UI);
         }
-        if (variable.equals(AgentSettings.BOOTSTRAP_EXPECT)) {
+        if (variable.equals(Variables.BOOTSTRAP_EXPECT)) {
             return find(ConsulOption.BOOTSTRAP_EXPECT).or(this::bootstrap);
         }
-        List<String> joinVariables = List.of(
-                AgentSettings.TAG_KEY,
-                AgentSettings.TAG_VALUE,
-                AgentSettings.RETRY_JOIN,
-                AgentSettings.REGION,
-                Variables.AWS_DEFAULT_REGION.name());
+        List<Variable<?>> joinVariables = List.of(
+                Variables.TAG_KEY,
+                Variables.TAG_VALUE,
+                Variables.CONSUL_RETRY_JOIN,
+                Variables.AWS_REGION,
+                Variables.AWS_DEFAULT_REGION);
         return joinVariables.contains(variable) ? find(ConsulOption.RETRY_JOIN) : Optional.empty();
     }
 

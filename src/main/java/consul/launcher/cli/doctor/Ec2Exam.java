@@ -4,6 +4,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.metadata.Identity;
@@ -38,7 +39,7 @@ public final class Ec2Exam {
 
     public void run() {
         AgentSettings agent = settings.agent();
-        if (!agent.isSet(AgentSettings.TAG_KEY) && !agent.isSet(AgentSettings.TAG_VALUE)) {
+        if (!agent.isSet(Variables.TAG_KEY) && !agent.isSet(Variables.TAG_VALUE)) {
             report.skipped(TOPIC, "not needed: TAG_KEY is not set");
             return;
         }

@@ -14,17 +14,6 @@ import java.util.regex.Pattern;
 /// stop `-dev` or `-help`, nor an agent whose arguments override the variable.
 public record AgentSettings(Environment environment) {
 
-    // The names of variables, for messages.
-    public static final String SERVER = Variables.CONSUL_SERVER.name();
-    public static final String UI = Variables.CONSUL_UI.name();
-    public static final String BOOTSTRAP_EXPECT = Variables.BOOTSTRAP_EXPECT.name();
-    public static final String TAG_KEY = Variables.TAG_KEY.name();
-    public static final String TAG_VALUE = Variables.TAG_VALUE.name();
-    public static final String RETRY_JOIN = Variables.CONSUL_RETRY_JOIN.name();
-    public static final String LEAVE = Variables.CONSUL_LEAVE.name();
-    public static final String STALE_LOOKUPS = Variables.CONSUL_STALE_LOOKUPS.name();
-    public static final String REGION = Variables.AWS_REGION.name();
-
     /// The agent's variables that become no flag of their own.
     private static final List<Variable<?>> WITHOUT_FLAG =
             List.of(Variables.CONSUL_STATUS_LOG, Variables.AWS_REGION, Variables.AWS_DEFAULT_REGION);
@@ -94,8 +83,8 @@ public record AgentSettings(Environment environment) {
                 .toArray(Variable<?>[]::new));
     }
 
-    public boolean isSet(String name) {
-        return names().contains(name);
+    public boolean isSet(Variable<?> variable) {
+        return names().contains(variable.name());
     }
 
     public List<Problem> problems() {
@@ -109,7 +98,7 @@ public record AgentSettings(Environment environment) {
 
     /// Other programs use `CONSUL_SERVER` for a server's address. Any other text may be a mistyped `true`.
     public boolean hasAddressAsServer() {
-        String text = environment.get(SERVER).orElse("");
+        String text = environment.get(Variables.CONSUL_SERVER.name()).orElse("");
         return Typo.find(text).isEmpty()
                 && Pattern.compile("\\w[.-]\\w|:[0-9/]|consul|localhost")
                         .matcher(text)

@@ -16,8 +16,6 @@ public record RecoverySettings(RecoveryMode mode, Duration confirmation, Duratio
     /// The value `any` of `maxLoss`: there is no limit.
     public static final Duration ANY_LOSS = Duration.ofSeconds(Long.MAX_VALUE);
 
-    public static final Duration DEFAULT_MAX_LOSS = Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue();
-
     /// An ordinary election is over in this time: Consul needs 6 to 8 s with its default `raft_multiplier`.
     static final long ELECTION_SECONDS = 10;
 

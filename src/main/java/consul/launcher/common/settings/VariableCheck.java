@@ -9,13 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds the problems of the variables. A variable that has no effect, given the others, has no problem.
-public final class VariableCheck {
-
-    private final Environment environment;
-
-    public VariableCheck(Environment environment) {
-        this.environment = environment;
-    }
+public record VariableCheck(Environment environment) {
 
     public List<Problem> problems(Part part) {
         List<Variable<?>> used = new ArrayList<>(Variables.of(part));

@@ -51,7 +51,6 @@ public final class Variables {
                     "CONSUL_BIND_INTERFACE", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("an interface whose first address is the bind address")
             .remedy(INTERFACE_REMEDY)
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_CLIENT = declare(
@@ -64,7 +63,6 @@ public final class Variables {
                     "CONSUL_CLIENT_INTERFACE", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("an interface at whose first address Consul's API and DNS listen")
             .remedy(INTERFACE_REMEDY)
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_DATA_DIR = declare(
@@ -85,31 +83,26 @@ public final class Variables {
                     "CONSUL_LOCAL_CONFIG", ValueTypes.CONFIGURATION, Part.CONTAINER)
             .secret()
             .meaning("configuration, written to `local.json`")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_UID = declare("CONSUL_UID", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("Consul's user, if not `consul`")
             .remedy("set it to a user's name or number")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> CONSUL_GID = declare("CONSUL_GID", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("Consul's group, if not `consul`")
             .remedy("set it to a group's name or number")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_DISABLE_PERM_MGMT = declare(
                     "CONSUL_DISABLE_PERM_MGMT", ValueTypes.PRESENCE, Part.CONTAINER)
             .meaning("if set: don't change the owner of any directory, or the user that Consul runs as")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<Boolean> CONSUL_ALLOW_PRIVILEGED_PORTS = declare(
                     "CONSUL_ALLOW_PRIVILEGED_PORTS", ValueTypes.PRESENCE, Part.CONTAINER)
             .meaning("if set: let Consul bind ports below 1024")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<ContainerSettings.Mode> CONSUL_LAUNCHER_MODE = declare(
@@ -160,13 +153,11 @@ public final class Variables {
                     + "`JDK_JAVA_OPTIONS` and `_JAVA_OPTIONS`, with a warning unless this variable is set, even "
                     + "empty")
             .remedy("give options without quotes, separated by spaces")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> PATH = declare("PATH", ValueTypes.TEXT, Part.CONTAINER)
             .meaning("where `consul` and other programs are looked for")
             .remedy("give directories, separated by colons")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     // ---- The agent's flags
@@ -252,7 +243,6 @@ public final class Variables {
 
     public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
             .meaning("servers only: turns [the status line](alarms.md#the-status-line) on, and is its `mark`")
-            .ifWrongEndStart()
             .addTo(ALL);
 
     public static final Variable<String> AWS_REGION = declare("AWS_REGION", ValueTypes.REGION, Part.AGENT)

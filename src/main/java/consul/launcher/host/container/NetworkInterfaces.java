@@ -16,14 +16,9 @@ import java.util.Optional;
 
 /// The network interfaces of the machine, or of the container's network namespace. An interface that can't be read
 /// counts as having no address.
-public final class NetworkInterfaces {
-
-    private final CommandRunner runner;
-
-    /// @param runner for `ip`
-    public NetworkInterfaces(CommandRunner runner) {
-        this.runner = runner;
-    }
+///
+/// @param runner for `ip`
+public record NetworkInterfaces(CommandRunner runner) {
 
     /// The interface's address for an agent: its first IPv4 one, else its first IPv6 one that isn't link-local.
     Optional<String> address(String name) {

@@ -13,19 +13,9 @@ import java.util.function.Predicate;
 
 /// Fills an [IdentityDraft] from the metadata of the EC2 instance. The identity document gives all values in one
 /// request. A value that it lacks is read from its own path, since an emulator of EC2 may offer only those paths.
-final class InstanceIdentityReader {
+record InstanceIdentityReader(MetadataSettings settings, MetadataClient client, IdentityDraft draft) {
 
     private static final String DOCUMENT = "/latest/dynamic/instance-identity/document";
-
-    private final MetadataSettings settings;
-    private final MetadataClient client;
-    private final IdentityDraft draft;
-
-    InstanceIdentityReader(MetadataSettings settings, MetadataClient client, IdentityDraft draft) {
-        this.settings = settings;
-        this.client = client;
-        this.draft = draft;
-    }
 
     /// Adds the instance to the node metadata of a task that has its own name and address. The hop limit and
     /// `ECS_AWSVPC_BLOCK_IMDS` keep many tasks from reaching IMDS, so each request is tried once and failures are

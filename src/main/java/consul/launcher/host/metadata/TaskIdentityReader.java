@@ -6,7 +6,7 @@ import consul.launcher.common.json.JsonException;
 import consul.launcher.common.settings.MetadataSettings;
 
 /// Fills an [IdentityDraft] from the metadata of the ECS task.
-final class TaskIdentityReader {
+record TaskIdentityReader(MetadataSettings settings, MetadataClient client, IdentityDraft draft) {
 
     /// Where a task runs, which decides whose name and address its agent gets.
     private enum Placement {
@@ -17,16 +17,6 @@ final class TaskIdentityReader {
         AWSVPC,
         /// In host or bridge mode. Name and address are the instance's, which [InstanceIdentityReader] reads.
         INSTANCE
-    }
-
-    private final MetadataSettings settings;
-    private final MetadataClient client;
-    private final IdentityDraft draft;
-
-    TaskIdentityReader(MetadataSettings settings, MetadataClient client, IdentityDraft draft) {
-        this.settings = settings;
-        this.client = client;
-        this.draft = draft;
     }
 
     void read() throws IdentityException {

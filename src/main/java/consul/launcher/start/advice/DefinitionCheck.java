@@ -14,7 +14,6 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Variable;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Finds the mistakes in an agent's variables, arguments and configuration. Needs no metadata.
 public final class DefinitionCheck {
@@ -81,13 +80,13 @@ public final class DefinitionCheck {
                     "add \"command\": [\"agent\"] to the container definition");
             return;
         }
-        List<String> ofCluster = Stream.of(
-                        AgentSettings.SERVER,
-                        AgentSettings.BOOTSTRAP_EXPECT,
-                        AgentSettings.TAG_KEY,
-                        AgentSettings.RETRY_JOIN)
-                .filter(variables::isSet)
-                .toList();
+        List<String> ofCluster = variables
+                .environment()
+                .present(
+                        Variables.CONSUL_SERVER,
+                        Variables.BOOTSTRAP_EXPECT,
+                        Variables.TAG_KEY,
+                        Variables.CONSUL_RETRY_JOIN);
         if (!ofCluster.isEmpty()) {
             diagnostics.warn("-dev keeps no data, and ignores " + String.join(", ", ofCluster)
                     + ": for a cluster, give the command agent without -dev");
@@ -111,7 +110,7 @@ public final class DefinitionCheck {
     private void report(Problem problem) {
         Variable<?> variable = problem.variable().orElseThrow();
         boolean isSizeOnClient = variable.equals(Variables.BOOTSTRAP_EXPECT) && !agent.mayBeServer();
-        if (isSizeOnClient || explicit.insteadOf(variable.name()).isPresent()) {
+        if (isSizeOnClient || explicit.insteadOf(variable).isPresent()) {
             return;
         }
         if (variable.equals(Variables.CONSUL_SERVER) && agent.variables().hasAddressAsServer()) {
@@ -128,8 +127,9 @@ public final class DefinitionCheck {
     }
 
     private boolean isHalfOfTag(Variable<?> variable) {
-        List<String> both = List.of(AgentSettings.TAG_KEY, AgentSettings.TAG_VALUE);
-        return both.contains(variable.name()) && !agent.variables().names().containsAll(both);
+        AgentSettings variables = agent.variables();
+        boolean hasBoth = variables.isSet(Variables.TAG_KEY) && variables.isSet(Variables.TAG_VALUE);
+        return !hasBoth && List.of(Variables.TAG_KEY, Variables.TAG_VALUE).contains(variable);
     }
 
     private void warnIfEmpty(ConsulOption option, String fallback) {

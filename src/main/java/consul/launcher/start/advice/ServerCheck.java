@@ -6,8 +6,10 @@ import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.settings.AgentSettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.common.variable.Variable;
 import java.util.Optional;
 
 /// Checks that an agent's role and the number of servers that it expects fit together.
@@ -29,7 +31,7 @@ final class ServerCheck {
 
     void run() {
         explicit.find(ConsulOption.SERVER).ifPresent(this::checkGivenRole);
-        noteIfOverridden(AgentSettings.UI);
+        noteIfOverridden(Variables.CONSUL_UI);
         if (hasInvalidServerVariable() && !explicit.has(ConsulOption.SERVER)) {
             // The role is unknown, so further messages would be guesses.
             return;
@@ -44,20 +46,20 @@ final class ServerCheck {
     }
 
     private boolean hasInvalidServerVariable() {
-        return variables.isSet(AgentSettings.SERVER) && variables.server().isEmpty();
+        return variables.isSet(Variables.CONSUL_SERVER) && variables.server().isEmpty();
     }
 
     private void checkGivenRole(Setting given) {
         checkBoolean(given);
         Optional<Boolean> variable = variables.server();
         if (hasInvalidServerVariable()) {
-            noteIfOverridden(AgentSettings.SERVER);
+            noteIfOverridden(Variables.CONSUL_SERVER);
         } else if (variable.isPresent() && variable.get() != given.isTrue()) {
             diagnostics.note("CONSUL_SERVER=" + variable.get() + " has no effect: " + given.by() + " says otherwise");
         }
     }
 
-    private void noteIfOverridden(String variable) {
+    private void noteIfOverridden(Variable<?> variable) {
         Optional<Setting> given = explicit.insteadOf(variable);
         if (given.isPresent() && variables.isSet(variable)) {
             diagnostics.note(variable + " has no effect: " + given.get().by());
@@ -65,10 +67,10 @@ final class ServerCheck {
     }
 
     private void checkClient() {
-        if (variables.isSet(AgentSettings.BOOTSTRAP_EXPECT)) {
+        if (variables.isSet(Variables.BOOTSTRAP_EXPECT)) {
             // Only a warning: an image for both servers and clients may set the variable, and a client gets no flag
             // from it.
-            diagnostics.warn(notForClient(AgentSettings.BOOTSTRAP_EXPECT).line());
+            diagnostics.warn(notForClient(Variables.BOOTSTRAP_EXPECT.name()).line());
         }
         positiveBootstrapExpect().ifPresent(given -> diagnostics.problems().add(notForClient(given.by())));
         explicit.bootstrap().ifPresent(given -> diagnostics.problems().add(notForClient(given.by())));
@@ -84,11 +86,11 @@ final class ServerCheck {
     }
 
     private void checkServer() {
-        if (explicit.insteadOf(AgentSettings.BOOTSTRAP_EXPECT).isPresent()) {
+        if (explicit.insteadOf(Variables.BOOTSTRAP_EXPECT).isPresent()) {
             checkContradiction();
-            noteIfOverridden(AgentSettings.BOOTSTRAP_EXPECT);
+            noteIfOverridden(Variables.BOOTSTRAP_EXPECT);
             explicit.expectedServers().ifPresent(this::commentOnSize);
-        } else if (variables.isSet(AgentSettings.BOOTSTRAP_EXPECT)) {
+        } else if (variables.isSet(Variables.BOOTSTRAP_EXPECT)) {
             variables.bootstrapExpect().ifPresent(this::commentOnSize);
         } else if (explicit.isComplete()) {
             reportMissingSize();

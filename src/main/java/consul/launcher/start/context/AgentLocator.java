@@ -17,9 +17,8 @@ import java.util.stream.Stream;
 
 /// Finds the running agent and its data, for commands such as `ready` and `recovery`.
 ///
-/// A command refers to the agent that uses `CONSUL_DATA_DIR`, or if there is none, to any agent in the command's
-/// network
-/// namespace. There can be several: a host's PID namespace also has the agents of its containers.
+/// A command refers to the agent that uses `CONSUL_DATA_DIR`, or else to any agent in the command's network namespace.
+/// There can be several: a host's PID namespace also has the agents of its containers.
 public final class AgentLocator {
 
     private AgentLocator() {}

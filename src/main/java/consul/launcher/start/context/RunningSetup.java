@@ -48,7 +48,7 @@ public record RunningSetup(AgentSetup agent, Observations observed) {
     /// The setup that an agent would have with these variables. For an agent that runs elsewhere, or doesn't run yet.
     public static RunningSetup assumed(Settings settings, AgentRole role) {
         Start start = Start.by(settings.container().mode());
-        var agent = new AgentSetup(settings, role, start, Optional.empty(), Discovery.NONE, false);
+        var agent = new AgentSetup(settings, role, start, Optional.empty(), Discovery.NONE, false, Optional.empty());
         return new RunningSetup(agent, Observations.NONE);
     }
 

@@ -22,7 +22,7 @@ final class LaunchPlanLog {
         log.info("consul-launcher " + Product.version());
         plan.warnings().forEach(log::warn);
         plan.protections().ifPresent(protections -> log.info(protections.summary()));
-        plan.diagnostics().notes().forEach(log::info);
+        plan.notes().forEach(log::info);
         plan.invocation().steps().forEach(step -> log.info(step.description()));
         writeFlags(plan.invocation().flags(), log);
         String mode = plan.invocation().mode() == Mode.SUPERVISE ? "supervised" : "in the launcher's place";

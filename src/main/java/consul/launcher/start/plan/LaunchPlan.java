@@ -64,6 +64,10 @@ public record LaunchPlan(
             Optional<AgentSetup> setup,
             Optional<String> refusalToRejoin) {}
 
+    public List<String> notes() {
+        return diagnostics.notes();
+    }
+
     @Override
     public List<Problem> faults() {
         return diagnostics.faults();

@@ -29,16 +29,6 @@ public record AgentSetup(
         boolean hasKeyring,
         Optional<String> operatorObstacle) {
 
-    public AgentSetup(
-            Settings variables,
-            AgentRole role,
-            Start start,
-            Optional<ExplicitSettings> configuration,
-            Discovery discovery,
-            boolean hasKeyring) {
-        this(variables, role, start, configuration, discovery, hasKeyring, Optional.empty());
-    }
-
     /// How Consul is started.
     public enum Start {
         /// As the launcher's child.
@@ -61,7 +51,8 @@ public record AgentSetup(
             Discovery discovery,
             Path data) {
         boolean hasKeyring = Files.exists(new Keyring(data).file());
-        return new AgentSetup(variables, role, start, Optional.of(configuration), discovery, hasKeyring);
+        return new AgentSetup(
+                variables, role, start, Optional.of(configuration), discovery, hasKeyring, Optional.empty());
     }
 
     /// The same agent with other values of some variables.

@@ -19,6 +19,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
@@ -202,7 +203,7 @@ class Outage implements InProcessLauncher.World, Agents {
         return new RecoverySettings(
                 mode,
                 RecoverySettings.LEAST_CONFIRMATION,
-                RecoverySettings.DEFAULT_MAX_LOSS,
+                Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue(),
                 Optional.of("Role=consul"));
     }
 

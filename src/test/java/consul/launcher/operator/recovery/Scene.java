@@ -52,7 +52,7 @@ final class Scene {
     private RecoverySettings settings = new RecoverySettings(
             RecoveryMode.AUTO,
             Variables.CONSUL_QUORUM_RECOVERY_CONFIRM.defaultValue(),
-            RecoverySettings.DEFAULT_MAX_LOSS,
+            Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue(),
             Optional.of("consul=test"));
     private RecoveryLedger ledger = new RecoveryLedger(
             Map.of(),

@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.operator.recovery.SimulatedDisk.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class SimulatedHistory {
     private static RecoverySettings settings(SplittableRandom random) {
         Duration confirmation = Duration.ofSeconds(random.nextInt(3) == 0 ? 120 : 10);
         Duration most = switch (random.nextInt(3)) {
-            case 0 -> RecoverySettings.DEFAULT_MAX_LOSS;
+            case 0 -> Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue();
             case 1 -> Duration.ofMinutes(10);
             default -> RecoverySettings.ANY_LOSS;
         };

@@ -174,7 +174,8 @@ final class ProtectionRulesTest {
 
     private Protections protections() {
         Settings settings = Settings.read(new Environment(variables));
-        var agent = new AgentSetup(settings, role, start, configuration, Discovery.NONE, /* hasKeyring= */ false);
+        var agent = new AgentSetup(
+                settings, role, start, configuration, Discovery.NONE, /* hasKeyring= */ false, Optional.empty());
         return ProtectionRules.decide(agent, observed);
     }
 }

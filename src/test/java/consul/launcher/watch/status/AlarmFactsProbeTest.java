@@ -212,7 +212,8 @@ final class AlarmFactsProbeTest {
                 AgentSetup.Start.SUPERVISED,
                 Optional.empty(),
                 Discovery.NONE,
-                /* hasKeyring= */ false);
+                /* hasKeyring= */ false,
+                Optional.empty());
         return new AlarmFactsProbe(setup, agent.open(), new LauncherFiles(data), InstantSource.fixed(now));
     }
 }
