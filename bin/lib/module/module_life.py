@@ -13,7 +13,7 @@ from typing import Any
 
 import boto3  # type: ignore[import-not-found]
 from module_agents import ADDRESSES, Agents
-from moto_shim import PORT, REGION, Json, Shim
+from moto_shim import PORT, REGION, TIMED_OUT, TRIPPED, Json, Shim
 
 TOOLS = Path(sys.argv[1])
 WORK = Path(sys.argv[2])
@@ -132,6 +132,7 @@ class Life:
             self.disks_and_tasks_have_the_tags,
             self.a_new_cluster_restores_from_the_kept_bucket,
             self.an_instance_resolves_services_and_other_names,
+            self.the_circuit_breaker_ends_a_deployment_of_a_bad_image,
             self.clients_get_no_image_that_fails_on_the_servers,
             self.the_former_task_definition_stays,
             self.later_deployments_have_the_circuit_breaker,
@@ -180,7 +181,7 @@ class Life:
         if "existing_bucket" in (WORK / "tried/terraform/variables.tf").read_text():
             self.new.inputs["existing_bucket"] = {"name": self.bucket}
         self.new.use("tried")
-        self.require_failed_deployment("new-server")
+        self.require_failed_deployment("new-server", TIMED_OUT)
 
     def a_slow_first_boot_is_no_failure(self) -> None:
         self.ecs.booting = True
@@ -215,11 +216,12 @@ class Life:
             found = agents.output_of(lambda: subprocess.run(words, capture_output=True, text=True, check=False))
         require(found.split() == [ADDRESSES["server"], "10.0.0.9"], f"it finds {found}")
 
+    def the_circuit_breaker_ends_a_deployment_of_a_bad_image(self) -> None:
+        self.require_failed_deployment("new-server", TRIPPED, image=BAD_IMAGE)
+
     def clients_get_no_image_that_fails_on_the_servers(self) -> None:
-        before = self.container("new-client")["image"]
-        self.require_failed_deployment("new-server", image=BAD_IMAGE)
         self.require_failure_again("new-server", image=BAD_IMAGE)
-        require(self.container("new-client")["image"] == before, "the clients have it")
+        require(self.container("new-client")["image"] == self.new.inputs["image"], "the clients have it")
 
     def the_former_task_definition_stays(self) -> None:
         former = self.ecs.by_name["new-server"]["taskDefinition"]
@@ -229,6 +231,7 @@ class Life:
 
     def later_deployments_have_the_circuit_breaker(self) -> None:
         require(self.has_circuit_breaker("new-server"), "it is off")
+        require(not self.ecs.circuit_breaker("new-server")["rollback"], "it rolls the servers back")
 
     def an_outage_fails_no_apply(self) -> None:
         self.ecs.by_name["new-server"]["runningCount"] = 0
@@ -237,17 +240,17 @@ class Life:
     def a_standby_client_gets_only_what_has_worked_in_the_first(self) -> None:
         require("standby_client" in (WORK / "tried/terraform/variables.tf").read_text(), "the module has no standby")
         first, second = "new-client", "new-client-standby"
-        self.require_failed_deployment(first, standby_client=True)
+        self.require_failed_deployment(first, TIMED_OUT, standby_client=True)
         require(second not in self.ecs.by_name, "it is created beside a failed deployment")
         self.new.apply(standby_client=True, image="registry.example/consul:3")
         before = self.container(second)
         require(before["secrets"] == self.container(first)["secrets"], "it has other secrets than the first")
 
-        self.require_failed_deployment(first, image=BAD_IMAGE)
+        self.require_failed_deployment(first, TIMED_OUT, image=BAD_IMAGE)
         self.require_failure_again(first, image=BAD_IMAGE)
         require(self.container(second) == before, "it gets an image that has failed in the first service")
 
-        self.require_failed_deployment(second)
+        self.require_failed_deployment(second, TIMED_OUT)
         self.require_failure_again(second)
 
         self.new.apply(standby_client=False)
@@ -315,20 +318,22 @@ class Life:
     def require_upgrade_in_place(self, release: str) -> None:
         self.old.use(release)
         self.old.apply()
+        # Since 0.4.0 the circuit breaker is off until the second image. It has to be on, to see whether the upgrade turns it off.
+        if not self.has_circuit_breaker("old-server"):
+            self.old.apply(image=f"registry.example/consul:{release}")
         self.old.use("tried")
         deleted = [address for address, actions in self.old.planned().items() if "delete" in actions]
         require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {release} it deletes {deleted}")
         secrets = self.secrets("old-server")
-        had_breaker = self.has_circuit_breaker("old-server")
         self.old.apply()
         require(self.secrets("old-server") == secrets, f"from {release} it changes a secret")
-        require(self.has_circuit_breaker("old-server") or not had_breaker, f"from {release} it turns the circuit breaker off")
+        require(self.has_circuit_breaker("old-server"), f"from {release} it turns the circuit breaker off")
 
-    def require_failed_deployment(self, service: str, **changes: object) -> None:
+    def require_failed_deployment(self, service: str, reason: str, **changes: object) -> None:
         self.ecs.failing.add(service)
         result = self.new.run("apply", **changes)
         self.ecs.failing.clear()
-        require("circuit breaker" in result.stderr, f"apply exits with {result.returncode}: {result.stderr}")
+        require(reason in " ".join(result.stderr.split()), f"apply exits with {result.returncode}: {result.stderr}")
 
     def require_failure_again(self, service: str, **changes: object) -> None:
         """As when a pipeline repeats the apply whose deployment has failed."""
@@ -343,7 +348,7 @@ class Life:
         require(changed == variables, f"{changes} changes {changed}")
 
     def has_circuit_breaker(self, service: str) -> bool:
-        return bool(self.ecs.by_name[service]["deploymentConfiguration"]["deploymentCircuitBreaker"]["enable"])
+        return bool(self.ecs.circuit_breaker(service).get("enable"))
 
     def has_snapshots(self) -> bool:
         return any(each["Key"].endswith(".snap") for each in aws("s3").list_objects_v2(Bucket=self.bucket).get("Contents", []))

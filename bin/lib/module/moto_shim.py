@@ -21,13 +21,16 @@ PORT = 5000
 REGION = "eu-central-1"
 ACCOUNT = "123456789012"
 POLICY = "InstanceMaintenancePolicy"
+# The reasons of a failed deployment, which the provider prints.
+TRIPPED = "the circuit breaker has tripped"
+TIMED_OUT = "no circuit breaker has ended it before the timeout"
 
 
 class Services:
     """ECS's services, of which moto forgets most. A deployment ends at once.
 
-    It fails for the names in `failing`, as by the circuit breaker or a timeout. While `booting`, no instance has registered,
-    which trips a circuit breaker.
+    A deployment fails for the services in `failing`: by the circuit breaker if the service has one, and else as if Terraform's
+    timeout had passed. While `booting`, no instance has registered, which trips a circuit breaker.
     """
 
     def __init__(self) -> None:
@@ -49,6 +52,11 @@ class Services:
         }
         return actions[action](request) if action in actions else None
 
+    def circuit_breaker(self, name: str) -> Json:
+        """Empty for a service that was never given one."""
+        breaker: Json = self.by_name[name]["deploymentConfiguration"].get("deploymentCircuitBreaker", {})
+        return breaker
+
     def _create(self, request: Json) -> Json:
         name = request["serviceName"]
         self.by_name[name] = {
@@ -66,7 +74,8 @@ class Services:
         service = self._named(request["service"])
         configuration = service["deploymentConfiguration"] | request.get("deploymentConfiguration", {})
         service.update(request, deploymentConfiguration=configuration)
-        has_breaker = configuration.get("deploymentCircuitBreaker", {}).get("enable", False)
+        has_breaker = self.circuit_breaker(service["serviceName"]).get("enable", False)
+        reason = TRIPPED if has_breaker else TIMED_OUT
         fails = service["serviceName"] in self.failing or (self.booting and has_breaker)
         # A failed deployment has stopped one of the earlier tasks, and the others run on.
         earlier = [each | {"status": "ACTIVE"} for each in service["deployments"] if fails]
@@ -82,7 +91,7 @@ class Services:
             "serviceArn": service["serviceArn"],
             "targetServiceRevisionArn": f"{service['serviceArn'].replace(':service/', ':service-revision/')}/{number}",
             "status": "STOPPED" if fails else "SUCCESSFUL",
-            "statusReason": "the circuit breaker has tripped" if fails else "",
+            "statusReason": reason if fails else "",
         }
         return {"service": service}
 
