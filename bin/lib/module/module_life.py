@@ -20,6 +20,8 @@ WORK = Path(sys.argv[2])
 RELEASES = sys.argv[3:]
 MODULE = "module.consul."
 GROUP = "aws_autoscaling_group.server"
+# A change of it replaces the servers' instances, with their data.
+LAUNCH_TEMPLATE = "aws_launch_template.server"
 # What the module's README names after a destroy that has failed.
 PROTECTIONS = [f"-target={MODULE}aws_s3_bucket_{part}.snapshots" for part in ("policy", "lifecycle_configuration")]
 # What each deployment replaces: the task definition, which stays registered, and the state's record of its success.
@@ -61,6 +63,7 @@ class Cluster:
     """A root module with its state."""
 
     def __init__(self, name: str, inputs: Json) -> None:
+        self.name = name
         self.directory = WORK / name
         self.directory.mkdir()
         self.inputs: Json = inputs | {"name": name, "image": "registry.example/consul:1"}
@@ -118,6 +121,7 @@ class Life:
         self.old = Cluster("old", inputs)
         self.new = Cluster("new", inputs | {"tags": TAGS})
         self.built = Cluster("built", inputs)
+        self.released = {release: Cluster(f"from-{release.replace('.', '-')}", inputs) for release in RELEASES}
         self.bucket = ""
 
     def steps(self) -> list[Callable[[], None]]:
@@ -147,6 +151,7 @@ class Life:
             self.the_certificate_and_the_authority_rotate,
             self.destroy_leaves_an_existing_bucket_alone,
             self.an_image_that_the_plan_does_not_know_is_deployed,
+            self.the_module_and_the_image_are_upgraded_in_one_apply,
         ]
 
     def the_state_of_each_release_is_upgraded_in_place(self) -> None:
@@ -315,19 +320,43 @@ class Life:
         planned = self.built.planned()
         require(not planned, f"afterwards it plans {planned}")
 
+    def the_module_and_the_image_are_upgraded_in_one_apply(self) -> None:
+        image = "registry.example/consul:2"
+        for release, cluster in self.released.items():
+            cluster.use(release)
+            cluster.apply()
+            earlier = len(self.ecs.deployed())
+            self.require_upgrade(cluster, release, image=image)
+            services = [f"{cluster.name}-server", f"{cluster.name}-client"]
+            deployed = self.ecs.deployed()[earlier:]
+            require(deployed == services, f"from {release} it deploys {deployed}")
+            for service in services:
+                require(self.container(service)["image"] == image, f"from {release} {service} lacks the new image")
+
     def require_upgrade_in_place(self, release: str) -> None:
         self.old.use(release)
         self.old.apply()
         # Since 0.4.0 the circuit breaker is off until the second image. It has to be on, to see whether the upgrade turns it off.
         if not self.has_circuit_breaker("old-server"):
             self.old.apply(image=f"registry.example/consul:{release}")
-        self.old.use("tried")
-        deleted = [address for address, actions in self.old.planned().items() if "delete" in actions]
+        self.require_upgrade(self.old, release)
+
+    def require_upgrade(self, cluster: Cluster, release: str, **changes: object) -> None:
+        """Takes a cluster of that release to the module `tried` and to the changed inputs, in one apply."""
+        servers = f"{cluster.name}-server"
+        secrets = self.secrets(servers)
+        cluster.inputs.update(changes)
+        cluster.use("tried")
+        planned = cluster.planned()
+        deleted = [address for address, actions in planned.items() if "delete" in actions]
         require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {release} it deletes {deleted}")
-        secrets = self.secrets("old-server")
-        self.old.apply()
-        require(self.secrets("old-server") == secrets, f"from {release} it changes a secret")
-        require(self.has_circuit_breaker("old-server"), f"from {release} it turns the circuit breaker off")
+        require(LAUNCH_TEMPLATE not in planned, f"from {release} it replaces the servers' instances")
+        # The file that planned() has saved.
+        cluster.apply("plan")
+        require(self.secrets(servers) == secrets, f"from {release} it changes a secret")
+        require(self.has_circuit_breaker(servers), f"from {release} it leaves the servers without the circuit breaker")
+        planned = cluster.planned()
+        require(not planned, f"after the upgrade from {release} it plans {planned}")
 
     def require_failed_deployment(self, service: str, reason: str, **changes: object) -> None:
         self.ecs.failing.add(service)

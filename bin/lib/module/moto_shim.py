@@ -57,6 +57,10 @@ class Services:
         breaker: Json = self.by_name[name]["deploymentConfiguration"].get("deploymentCircuitBreaker", {})
         return breaker
 
+    def deployed(self) -> list[str]:
+        """The name of each deployment's service, the earliest first."""
+        return [each["serviceArn"].split("/")[-1] for each in self.deployments.values()]
+
     def _create(self, request: Json) -> Json:
         name = request["serviceName"]
         self.by_name[name] = {
