@@ -326,11 +326,12 @@ class Life:
             cluster.use(release)
             cluster.apply()
             earlier = len(self.ecs.deployed())
+            servers, clients = f"{cluster.name}-server", f"{cluster.name}-client"
+            self.ecs.slow.add(servers)
             self.require_upgrade(cluster, release, image=image)
-            services = [f"{cluster.name}-server", f"{cluster.name}-client"]
             deployed = self.ecs.deployed()[earlier:]
-            require(deployed == services, f"from {release} it deploys {deployed}")
-            for service in services:
+            require(deployed == [servers, clients], f"from {release} it deploys {deployed}")
+            for service in deployed:
                 require(self.container(service)["image"] == image, f"from {release} {service} lacks the new image")
 
     def require_upgrade_in_place(self, release: str) -> None:

@@ -24,10 +24,12 @@ POLICY = "InstanceMaintenancePolicy"
 # The reasons of a failed deployment, which the provider prints.
 TRIPPED = "the circuit breaker has tripped"
 TIMED_OUT = "no circuit breaker has ended it before the timeout"
+# Long enough for a service that doesn't wait for a slow one to be deployed first.
+SLOW_SECONDS = 5
 
 
 class Services:
-    """ECS's services, of which moto forgets most. A deployment ends at once.
+    """ECS's services, of which moto forgets most. A deployment ends at once, unless its service is in `slow`.
 
     A deployment fails for the services in `failing`: by the circuit breaker if the service has one, and else as if Terraform's
     timeout had passed. While `booting`, no instance has registered, which trips a circuit breaker.
@@ -35,6 +37,7 @@ class Services:
 
     def __init__(self) -> None:
         self.failing: set[str] = set()
+        self.slow: set[str] = set()
         self.booting = False
         self.running_tasks = 0
         self.by_name: dict[str, Json] = {}
@@ -78,6 +81,8 @@ class Services:
         service = self._named(request["service"])
         configuration = service["deploymentConfiguration"] | request.get("deploymentConfiguration", {})
         service.update(request, deploymentConfiguration=configuration)
+        if service["serviceName"] in self.slow:
+            time.sleep(SLOW_SECONDS)
         has_breaker = self.circuit_breaker(service["serviceName"]).get("enable", False)
         reason = TRIPPED if has_breaker else TIMED_OUT
         fails = service["serviceName"] in self.failing or (self.booting and has_breaker)
