@@ -40,7 +40,9 @@ final class RunningAgentConsulIT {
 
     /// Runs a command where the server can be seen as a process, but not reached, and where its data isn't configured.
     private Running.Finished askFromAnotherNetwork(LocalAgent server, String command) {
-        return Command.of("bin/lib/apart", cluster.launcher(), command)
+        // The address tells this namespace from those of other tests.
+        String ownAddress = "ip addr add 127.0.217.99/32 dev lo && exec \"$@\"";
+        return Command.of("bin/lib/apart", "sh", "-c", ownAddress, "sh", cluster.launcher(), command)
                 .without("")
                 .with(server.environment())
                 .with("CONSUL_DATA_DIR", directory.resolve("other"))
