@@ -252,7 +252,7 @@ final class PollLoop {
         if (!readiness.isReady()) {
             return SHORT_INTERVAL;
         }
-        if (!agent.profile().has(Duty.QUORUM)) {
+        if (!agent.profile().comparesLogs()) {
             return INTERVAL;
         }
         // Poll sooner after a slow answer, so that the delay isn't mistaken for lost contact with the leader.

@@ -5,7 +5,6 @@ import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.protocol.Duty;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.Readiness;
@@ -126,8 +125,7 @@ final class ReadinessPoll {
     /// The read may have been answered by a newly elected leader. This server's raft log hasn't been compared with that
     /// leader's log yet.
     private boolean hasChangedLeader(AgentObservation seen) {
-        boolean comparesLogs = agent.profile().has(Duty.QUORUM);
-        return comparesLogs && !agent.client().leader().equals(seen.leader());
+        return agent.profile().comparesLogs() && !agent.client().leader().equals(seen.leader());
     }
 
     /// Whether this is a client whose cluster has a restore pending. A ready client that has got an answer needn't ask

@@ -33,7 +33,7 @@ record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolean mayKi
     /// Blocks until Consul has the snapshot, it is known that there is none, or the limit is reached. The request runs
     /// on its own thread, so that the limit applies to all of it.
     ///
-    /// @return whether Consul must be killed at once, before it syncs a snapshot that may be large
+    /// @return whether Consul must be killed at once, before it syncs a large snapshot
     boolean run(Threads threads, Duration limit) {
         SnapshotRoom room = SnapshotRoom.measure(parts.files().data());
         boolean isWatched = room.mostBytes() > LARGEST;
@@ -50,12 +50,13 @@ record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolean mayKi
         failure.completeOnTimeout(tooLate, limit.toMillis(), TimeUnit.MILLISECONDS);
         while (isWatched && !failure.isDone()) {
             if (parts.unfinishedBytes() > LARGEST_WATCHED) {
-                failure.complete(Optional.of("it is too large to be quick, so Consul is killed, which loses no data"));
+                logOmission("it is too large to be quick, so Consul is killed, which loses no data");
+                return true;
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         failure.join().ifPresent(this::logOmission);
-        return isWatched && parts.unfinishedBytes() > 0;
+        return false;
     }
 
     /// Returns why there is no snapshot; empty if there is one.

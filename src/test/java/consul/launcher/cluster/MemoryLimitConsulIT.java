@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.mockec2.Api;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import java.io.IOException;
@@ -39,6 +40,8 @@ final class MemoryLimitConsulIT extends WithTaggedServers {
         LocalCluster.until(
                 survivor::logTail, () -> cluster.ask(survivor, "health").exitCode() == 0);
         cluster.ask(survivor, "ready").exits(0);
+        // With this mark a later start refuses an empty cluster.
+        Eventually.until(survivor::logTail, () -> Files.exists(survivor.data().resolve("launcher/caught-up")));
 
         // These commands report the running launcher's choice, though they see no limit themselves.
         cluster.useLauncher(server(1), cluster.launcher());

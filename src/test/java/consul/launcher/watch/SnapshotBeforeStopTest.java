@@ -53,6 +53,14 @@ final class SnapshotBeforeStopTest {
     }
 
     @Test
+    void letsConsulFinishASmallSnapshotOnASlowDisk() {
+        write("raft.db", 65);
+        Threads consulWrites = (_, _) -> write("snapshots/2-9-1.tmp/state.bin", 20);
+
+        assertFalse(snapshot().run(consulWrites, Duration.ofMillis(10)));
+    }
+
+    @Test
     void asksForNoSnapshotIfTheLastOneWasLarge() {
         write("raft.db", 32);
         write("snapshots/2-9-1/state.bin", 33);

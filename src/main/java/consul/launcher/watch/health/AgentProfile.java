@@ -14,7 +14,13 @@ import java.util.Set;
 /// @param expectedServers the cluster's size; 0 if it isn't known
 /// @param instanceId the id of the agent's EC2 instance; an empty string if it isn't known
 /// @param jitter a random number from 0 to 1, so that the agents of a fleet don't all act at once
-public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter) {
+/// @param comparesLogs whether the launcher compares the server's raft log with the leader's. That needs no operator
+public record AgentProfile(
+        AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter, boolean comparesLogs) {
+
+    public AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter) {
+        this(role, duties, expectedServers, instanceId, jitter, duties.contains(Duty.QUORUM));
+    }
 
     public static AgentProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
         Set<Duty> duties = EnumSet.noneOf(Duty.class);
@@ -61,7 +67,7 @@ public record AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers
 
     /// The same agent, for which no operator is ever started.
     public AgentProfile withoutDuties() {
-        return new AgentProfile(role, Set.of(), expectedServers, instanceId, jitter);
+        return new AgentProfile(role, Set.of(), expectedServers, instanceId, jitter, comparesLogs);
     }
 
     public boolean has(Duty duty) {

@@ -40,7 +40,7 @@ public final class AgentStateTracker {
     public void update(AgentObservation seen) {
         leader = leader.update(leaderOf(seen), clock.instant());
         hasHadLeader |= seen.hasLeader();
-        if (profile.has(Duty.QUORUM)) {
+        if (profile.comparesLogs()) {
             raftLog.update(seen);
             servers.compareWith(raftLog.configuration());
         }
