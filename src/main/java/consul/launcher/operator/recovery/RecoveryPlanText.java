@@ -85,8 +85,8 @@ record RecoveryPlanText(RecoveryPlan plan) {
             return """
                     No launcher applies this plan: %s has none that knows its instance. First run this there:
                       consul snapshot save -stale FILE
-                    Then start that server with the launcher, or recover it by hand: see %s
-                    """.formatted(voter, Docs.page("recovery.md#without-a-launcher"));
+                    Then start that server with the launcher, or see "Without a launcher" in %s
+                    """.formatted(voter, Docs.page("recovery.md"));
         }
         String question = plan.excessLoss().isPresent() ? "accept that loss" : "confirm";
         return """
