@@ -53,10 +53,12 @@ public final class RunningAgents {
         /// Whether it is in this process's network namespace; true if that can't be told. The namespaces' addresses are
         /// compared, since the link `ns/net` of another user's process can't be read.
         public boolean isInThisNetwork() {
+            Path own = process.resolveSibling("self/" + ADDRESSES);
             try {
-                return Files.mismatch(process.resolve(ADDRESSES), process.resolveSibling("self/" + ADDRESSES)) < 0;
+                return Files.mismatch(process.resolve(ADDRESSES), own) < 0;
             } catch (IOException e) {
-                return true;
+                // Either the agent has just ended, or this kernel has no such file.
+                return !Files.exists(own);
             }
         }
 

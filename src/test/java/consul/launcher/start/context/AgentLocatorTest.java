@@ -60,6 +60,18 @@ final class AgentLocatorTest {
     }
 
     @Test
+    void ignoresAnAgentThatEndsWhileItIsLookedAt() throws IOException {
+        Path configured = Files.createDirectories(directory.resolve("configured"));
+        Files.createDirectories(directory.resolve("other/launcher"));
+        Files.writeString(
+                Files.createDirectories(directory.resolve("proc/self/net")).resolve("fib_trie"), "Main:");
+        Path process = Files.createDirectories(directory.resolve("proc/7"));
+        Files.writeString(process.resolve("cmdline"), "consul\0agent\0-data-dir=" + directory.resolve("other") + "\0");
+
+        assertEquals(configured, AgentLocator.dataDirectory(configured, directory.resolve("proc")));
+    }
+
+    @Test
     void choosesNoAgentWhoseClusterIsReplacedWhereSeveralRun() {
         List<List<String>> two = List.of(List.of("-client=10.0.0.1"), List.of("-client=10.0.0.2"));
         ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()));
