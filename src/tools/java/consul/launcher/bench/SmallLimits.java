@@ -35,6 +35,8 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     private static final String LOCAL_READ = "/v1/agent/services";
 
     private static final Duration WINDOW = Duration.ofSeconds(30);
+
+    /// The pace of the measured reads. It is part of the load, and waits for nothing.
     private static final Duration READ_PAUSE = Duration.ofMillis(250);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(10);
