@@ -57,32 +57,15 @@ record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes, Goal 
     ///     out
     record Permit(Set<String> unknown) {}
 
-    enum Reason implements Obstacle {
-        EC2(
+    /// Why the bootstrap is blocked.
+    record Reason(String what, String nextStep) implements Obstacle {
+        static final Reason EC2 = new Reason(
                 "EC2 can't be asked which instances may hold the data of an earlier cluster",
-                "once it answers, this goes on by itself"),
-        SILENT(
+                "once it answers, this goes on by itself");
+        static final Reason SILENT = new Reason(
                 "{} may hold the data of an earlier cluster, and doesn't answer",
                 "start it and its server, or let it be reached from here; if it has no data, terminate it or take the"
                         + " tag off it. See \"The first bootstrap\" in " + Docs.page("recovery.md"));
-
-        private final String what;
-        private final String nextStep;
-
-        Reason(String what, String nextStep) {
-            this.what = what;
-            this.nextStep = nextStep;
-        }
-
-        @Override
-        public String what() {
-            return what;
-        }
-
-        @Override
-        public String nextStep() {
-            return nextStep;
-        }
     }
 
     Decision<Permit> decide() {
