@@ -164,7 +164,7 @@ public final class Http {
     }
 
     private static HttpResponse withBody(Response response, String body) {
-        return new HttpResponse(response.code(), response.headers(), body);
+        return new HttpResponse(response.code(), body);
     }
 
     private static void copy(InputStream in, OutputStream out, LongConsumer progress) throws IOException {

@@ -21,8 +21,6 @@ import java.util.regex.Pattern;
 public record SnapshotSettings(
         Optional<Location> location, Duration interval, int retain, RecoveryMode restore, boolean overwrite) {
 
-    public static final String URL = Variables.CONSUL_SNAPSHOT_URL.name();
-
     /// A place for snapshots. Printed as its URL.
     public sealed interface Location {
 

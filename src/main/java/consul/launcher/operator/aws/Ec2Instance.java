@@ -20,16 +20,6 @@ public record Ec2Instance(
     /// @param last when it was last started; about the same as `first` if it was never stopped
     public record Launches(Instant first, Instant last) {}
 
-    /// An instance of unknown age.
-    public Ec2Instance(String id, State state, Optional<String> address, Optional<String> group) {
-        this(id, state, address, group, Optional.empty());
-    }
-
-    /// An instance of unknown age that is in no autoscaling group.
-    public Ec2Instance(String id, State state, Optional<String> address) {
-        this(id, state, address, Optional.empty());
-    }
-
     /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_InstanceState.html>
     public enum State {
         PENDING("pending"),

@@ -129,11 +129,6 @@ record RecoveryPlan(
         return survivors.stream().map(AgentReport::raftId).collect(Collectors.toSet());
     }
 
-    /// Every survivor's instance, in the order in which the plan is to be applied: the voter first.
-    List<String> survivorNames() {
-        return survivors.stream().map(AgentReport::name).toList();
-    }
-
     String headline() {
         return new RecoveryPlanText(this).headline();
     }

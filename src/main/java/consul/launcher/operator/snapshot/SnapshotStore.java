@@ -1,7 +1,6 @@
 package consul.launcher.operator.snapshot;
 
 import consul.launcher.common.settings.Settings;
-import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.common.settings.SnapshotSettings.Location;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +17,7 @@ public interface SnapshotStore {
     static SnapshotStore open(Settings settings, TransferProgress progress) throws SnapshotException {
         return switch (settings.snapshot()
                 .location()
-                .orElseThrow(() -> new SnapshotException("no place for snapshots is known: set " + SnapshotSettings.URL
+                .orElseThrow(() -> new SnapshotException("no place for snapshots is known: set CONSUL_SNAPSHOT_URL"
                         + " to s3://bucket/prefix or to file:///path"))) {
             case Location.Directory(Path path) -> new FileSnapshotStore(path);
             case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, progress);

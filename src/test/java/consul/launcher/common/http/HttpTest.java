@@ -18,7 +18,6 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.SocketEffect;
@@ -57,16 +56,11 @@ final class HttpTest {
 
     @Test
     void sendsARequestAndReadsItsResponse() throws Exception {
-        server.enqueue(new MockResponse.Builder()
-                .code(404)
-                .addHeader("X-Some", "thing")
-                .body("nönë")
-                .build());
+        server.enqueue(new MockResponse.Builder().code(404).body("nönë").build());
 
         HttpResponse response = get();
 
         assertEquals("404 nönë", response.status() + " " + response.body());
-        assertEquals(Optional.of("thing"), response.header("x-SOME"));
         var request = server.takeRequest();
         assertEquals("GET /a?b HTTP/1.1", request.getRequestLine());
         assertEquals("secret", request.getHeaders().get("X-Token"));

@@ -92,9 +92,10 @@ final class InstancesPageTest {
                                         "i-1234567890abcdef0",
                                         Ec2Instance.State.RUNNING,
                                         Optional.of("10.0.0.12"),
-                                        Optional.of("servers")),
-                                new Ec2Instance("i-2", Ec2Instance.State.TERMINATED, Optional.empty()),
-                                new Ec2Instance("i-3", Ec2Instance.State.PENDING, Optional.of("2001:db8::1"))),
+                                        Optional.of("servers"),
+                                        Optional.empty()),
+                                Ec2Instances.of("i-2", Ec2Instance.State.TERMINATED, Optional.empty()),
+                                Ec2Instances.of("i-3", Ec2Instance.State.PENDING, Optional.of("2001:db8::1"))),
                         "abc+/=&"),
                 page(WHOLE));
         assertEquals(

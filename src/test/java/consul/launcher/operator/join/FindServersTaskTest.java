@@ -13,6 +13,7 @@ import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
 import consul.launcher.testkit.DutyDriver;
@@ -44,7 +45,7 @@ final class FindServersTaskTest {
     }
 
     private static Ec2Instance instance(int number, State state) {
-        return new Ec2Instance("i-%08x".formatted(number), state, Optional.of("10.0.0." + number));
+        return Ec2Instances.of("i-%08x".formatted(number), state, Optional.of("10.0.0." + number));
     }
 
     @Test
@@ -54,7 +55,7 @@ final class FindServersTaskTest {
                 instance(2, State.STOPPED),
                 instance(3, State.SHUTTING_DOWN),
                 instance(4, State.PENDING),
-                new Ec2Instance("i-00000005", State.PENDING, Optional.empty())));
+                Ec2Instances.of("i-00000005", State.PENDING, Optional.empty())));
 
         assertEquals(List.of("10.0.0.1", "10.0.0.4"), search(() -> tagged));
     }

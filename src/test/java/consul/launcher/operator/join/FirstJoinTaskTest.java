@@ -10,6 +10,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
@@ -60,7 +61,7 @@ final class FirstJoinTaskTest {
     private DescribeInstancesResult tagged() {
         searchSeconds.add(now.getEpochSecond());
         return new DescribeInstancesResult.Instances(
-                List.of(new Ec2Instance("i-00000001", Ec2Instance.State.RUNNING, Optional.of("10.0.0.1"))));
+                List.of(Ec2Instances.of("i-00000001", Ec2Instance.State.RUNNING, Optional.of("10.0.0.1"))));
     }
 
     @ParameterizedTest

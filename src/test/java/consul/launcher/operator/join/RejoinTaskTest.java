@@ -15,6 +15,7 @@ import consul.launcher.common.protocol.Need;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
 import consul.launcher.testkit.DutyDriver;
@@ -81,7 +82,7 @@ final class RejoinTaskTest {
     }
 
     private static Ec2Instance instance(String id, String address, Ec2Instance.State state) {
-        return new Ec2Instance(id, state, Optional.of(address));
+        return Ec2Instances.of(id, state, Optional.of(address));
     }
 
     @Test

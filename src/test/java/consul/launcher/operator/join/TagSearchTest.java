@@ -7,6 +7,7 @@ import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class TagSearchTest {
 
     private static final DescribeInstancesResult ONE = new DescribeInstancesResult.Instances(
-            List.of(new Ec2Instance("i-00000001", Ec2Instance.State.RUNNING, Optional.empty())));
+            List.of(Ec2Instances.of("i-00000001", Ec2Instance.State.RUNNING, Optional.empty())));
 
     private final RecordedLog written = new RecordedLog();
     private final Log launchersLog = written.log();

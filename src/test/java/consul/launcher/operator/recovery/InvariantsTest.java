@@ -52,7 +52,7 @@ class InvariantsTest {
                 .ownRaft(WITH_NON_VOTER)
                 .answers("f", WITH_NON_VOTER)
                 .plan();
-        assertEquals(List.of(instance("c"), instance("f")), plan.survivorNames());
+        assertEquals(List.of(instance("c"), instance("f")), survivorNames(plan));
     }
 
     @Test
@@ -92,7 +92,7 @@ class InvariantsTest {
         RaftStats raft =
                 Scene.raft(5, 100, server("0", false), server("a", true), server("b", true), server("c", true));
         RecoveryPlan plan = Scene.drill().ownRaft(raft).answers("0", raft).plan();
-        assertEquals(List.of(instance("c"), instance("0")), plan.survivorNames());
+        assertEquals(List.of(instance("c"), instance("0")), survivorNames(plan));
         assertTrue(plan.isAutomatic());
     }
 
@@ -101,7 +101,8 @@ class InvariantsTest {
     @CsvSource({"5, 101, d", "5, 99, e", "6, 50, d", "4, 5000, e"})
     void theBestLogWins(long term, long index, String voter) {
         assertEquals(
-                instance(voter), survivors(term, index).plan().survivorNames().getFirst());
+                instance(voter),
+                survivors(term, index).plan().survivors().getFirst().name());
     }
 
     @Test
@@ -127,7 +128,7 @@ class InvariantsTest {
                 .plan();
         assertEquals(onE.hash(), onD.hash());
         assertEquals(onE.peersJson(), onD.peersJson());
-        assertEquals(onE.survivorNames(), onD.survivorNames());
+        assertEquals(survivorNames(onE), survivorNames(onD));
         assertNotEquals(onE.hash(), survivors(5, 98).plan().hash());
     }
 
@@ -151,5 +152,9 @@ class InvariantsTest {
                 Set.of(ByHand.OWNER_UNKNOWN),
                 Scene.drill().owner(Optional.empty()).plan().byHand());
         assertEquals(Set.of(), Scene.drill().plan().byHand());
+    }
+
+    private static List<String> survivorNames(RecoveryPlan plan) {
+        return plan.survivors().stream().map(AgentReport::name).toList();
     }
 }

@@ -160,11 +160,12 @@ final class Oracle {
         if (byLauncher && !owner.equals(server.id)) {
             report(Kind.FOREIGN_DISK, now, server.id + " has the disk of " + owner);
         }
-        if (byLauncher && !plan.survivorNames().getFirst().equals(server.id)) {
+        if (byLauncher && !plan.survivors().getFirst().name().equals(server.id)) {
             report(
                     Kind.NOT_THE_VOTER,
                     now,
-                    server.id + " acts instead of " + plan.survivorNames().getFirst());
+                    server.id + " acts instead of "
+                            + plan.survivors().getFirst().name());
         }
         if (now - server.couldSeeLeader < wanted.confirmation().toSeconds() - LOOK) {
             report(Kind.LEADER_SEEN, now, "a leader at " + server.couldSeeLeader);
@@ -173,7 +174,7 @@ final class Oracle {
         if (isAboveLimit && !isAccepted) {
             report(Kind.LOSS_TOO_LARGE, now, plan.loss().text());
         }
-        if (plan.survivorNames().getFirst().equals(server.id)) {
+        if (plan.survivors().getFirst().name().equals(server.id)) {
             // A non-voter's log isn't what counts; the voter's is.
             checkLoss(server.disk, plan, now);
             commitWholeLog(server.disk, now);

@@ -14,8 +14,8 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
-import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.recovery.RecoveryFacts.LeaderSeen;
@@ -301,7 +301,7 @@ final class Scene {
 
     static Instances instances(Map<String, State> states) {
         return new Instances(states.entrySet().stream()
-                .map(it -> new Ec2Instance(it.getKey(), it.getValue(), Optional.empty()))
+                .map(it -> Ec2Instances.of(it.getKey(), it.getValue(), Optional.empty()))
                 .toList());
     }
 

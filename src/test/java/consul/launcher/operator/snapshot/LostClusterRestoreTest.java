@@ -17,9 +17,9 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
-import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.snapshot.LostClusterRestore.Result;
 import consul.launcher.testkit.AgentReports;
@@ -223,7 +223,7 @@ final class LostClusterRestoreTest {
         public DescribeInstancesResult byIds(Collection<String> ids, Duration within) {
             step();
             return new Instances(ids.stream()
-                    .map(each -> new Ec2Instance(
+                    .map(each -> Ec2Instances.of(
                             each, each.equals("i-dead0000") ? State.TERMINATED : State.RUNNING, Optional.empty()))
                     .toList());
         }

@@ -13,6 +13,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.LocalAgentAnswers;
@@ -240,6 +241,6 @@ final class LostClusterWorld {
     }
 
     private static Ec2Instance listed(String id, State state) {
-        return new Ec2Instance(id, state, Optional.empty());
+        return Ec2Instances.of(id, state, Optional.empty());
     }
 }

@@ -1,0 +1,14 @@
+package consul.launcher.operator.aws;
+
+import consul.launcher.operator.aws.Ec2Instance.State;
+import java.util.Optional;
+
+/// Instances for tests that need neither their age nor their autoscaling group.
+public final class Ec2Instances {
+
+    private Ec2Instances() {}
+
+    public static Ec2Instance of(String id, State state, Optional<String> address) {
+        return new Ec2Instance(id, state, address, Optional.empty(), Optional.empty());
+    }
+}
