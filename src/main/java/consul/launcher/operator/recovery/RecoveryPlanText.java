@@ -27,7 +27,8 @@ record RecoveryPlanText(RecoveryPlan plan) {
     }
 
     String full() {
-        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), nextStep());
+        String advice = nextStep() + restoreOfNewerSnapshot();
+        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), advice);
     }
 
     private String dead() {
@@ -93,7 +94,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
                 %s
                 To apply it yourself, run this in the Consul container on %s. It asks you to %s:
                   %s
-                """.formatted(whoApplies(), voter, question, plan.command()) + restoreOfNewerSnapshot();
+                """.formatted(whoApplies(), voter, question, plan.command());
     }
 
     private String whoApplies() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
@@ -117,6 +118,19 @@ class RecoveryPlanTest {
                 To apply it yourself, run this in the Consul container on i-0000000d. It asks you to confirm:
                   %s
                 """.formatted(plan.command())), plan.text());
+    }
+
+    @Test
+    void namesANewerSnapshotAlthoughTheVoterHasNoLauncher() {
+        Scene scene = Scene.of("abdec").dead("a").dead("b").dead("d").survivor("e", 5, 120);
+        scene.forgotten("e").member("e", Scene.member("plain", Scene.id("e"), Scene.address("e"), Member.Status.ALIVE));
+        scene.answer("e", Scene.report("plain", Scene.id("e"), Scene.address("e"), scene.raft(5, 120)));
+        scene.purged("e");
+
+        String text = scene.plan().withNewerSnapshot("newer.snap").text();
+
+        assertTrue(text.contains("No launcher applies this plan"), text);
+        assertTrue(text.endsWith("  consul-launcher snapshot restore newer.snap\n"), text);
     }
 
     @Test
