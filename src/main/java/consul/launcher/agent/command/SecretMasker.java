@@ -2,6 +2,7 @@ package consul.launcher.agent.command;
 
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,12 @@ public final class SecretMasker {
             pattern("(?<!" + KEY + ")(?!tag_key(?!" + KEY + "))(?=" + KEY + "*(?:key|encrypt(?!" + KEY + ")|" + SECRET
                     + "))(" + KEY + "++[\"' ]*+[=:])" + VALUE));
 
+    /// Where the user writes whole flags.
+    private static final List<Origin> OF_USER = List.of(
+            Origin.argument(),
+            Origin.variable(Variables.CONSUL_BIND.name()),
+            Origin.variable(Variables.CONSUL_CLIENT.name()));
+
     private SecretMasker() {}
 
     private static Pattern pattern(String regex) {
@@ -54,7 +61,7 @@ public final class SecretMasker {
         List<Flag> ofUser = flags(flags, SecretMasker::words);
         List<Flag> derived = flagsForPrograms(flags);
         return IntStream.range(0, flags.size())
-                .mapToObj(i -> (flags.get(i).origin().kind() == Origin.Kind.ARGUMENT ? ofUser : derived).get(i))
+                .mapToObj(i -> (OF_USER.contains(flags.get(i).origin()) ? ofUser : derived).get(i))
                 .toList();
     }
 

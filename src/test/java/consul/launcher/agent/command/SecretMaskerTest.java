@@ -92,6 +92,14 @@ class SecretMaskerTest {
                 List.of("-hcl=ports{dns=53}", "-encrypt", "***"), Flag.wordsOf(SecretMasker.flagsForPrograms(flags)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"CONSUL_BIND, ***", "CONSUL_CLIENT, ***", "BOOTSTRAP_EXPECT, a{b=1}"})
+    void hidesAnHclTextUnlessTheLauncherHasDerivedIt(String variable, String shown) {
+        List<Flag> flags = List.of(Flag.of(Origin.variable(variable), "-hcl=a{b=1}"));
+
+        assertEquals(List.of("-hcl=" + shown), Flag.wordsOf(SecretMasker.flags(flags)));
+    }
+
     @Test
     void hidesAValueThatIsAFlagOfItsOwn() {
         List<Flag> flags = List.of(
