@@ -237,6 +237,25 @@ final class DoctorTest {
                 List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), AgentLocator.running(context));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0.0.0.0,  '',             0",
+        "0.0.0.0,  localhost:8500, 0",
+        "0.0.0.0,  10.9.0.2:8500,  1",
+        "10.9.0.2, '',             1"
+    })
+    void findsAnAgentInAnotherNetworkOnlyIfItIsNotAskedAtLoopback(String client, String address, int found)
+            throws IOException {
+        Files.writeString(Files.createDirectories(home.resolve("proc/self/net")).resolve("fib_trie"), "10.9.0.1");
+        Files.writeString(Files.createDirectories(home.resolve("proc/7/net")).resolve("fib_trie"), "10.9.0.2");
+        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0-client=" + client + "\0");
+        variables.put("CONSUL_HTTP_ADDR", address);
+
+        LauncherContext context = line.context(home.resolve("proc"), home.resolve("etc"), "");
+
+        assertEquals(found, AgentLocator.running(context).size());
+    }
+
     /// The launcher's `-data-dir` beats `data_dir` in a file.
     @Test
     void checksTheServerMetadataInTheDirectoryThatConsulWillUse() throws IOException {

@@ -1,10 +1,12 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
 import java.nio.file.Files;
@@ -13,12 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the running agent and its data, for commands such as `ready` and `recovery`.
 ///
-/// A command refers to the agent that uses `CONSUL_DATA_DIR`, or else to any agent in the command's network namespace.
-/// There can be several: a host's PID namespace also has the agents of its containers.
+/// There can be several: a host's PID namespace also has the agents of its containers. A command refers to the agent
+/// that uses `CONSUL_DATA_DIR`, or else to those in its network namespace, or else to those that it reaches in another.
 public final class AgentLocator {
 
     private AgentLocator() {}
@@ -36,7 +39,7 @@ public final class AgentLocator {
 
     /// The arguments of each agent that the command may refer to.
     public static List<List<String>> running(LauncherContext context) {
-        return candidates(configured(context), context.proc()).stream()
+        return candidates(context.settings(), context.proc()).stream()
                 .map(AgentLocator::definingArguments)
                 .toList();
     }
@@ -58,35 +61,44 @@ public final class AgentLocator {
 
     /// The process of the agent that the command refers to; empty if there is none, or more than one.
     public static Optional<Agent> process(LauncherContext context) {
-        List<Agent> agents = candidates(configured(context), context.proc());
+        List<Agent> agents = candidates(context.settings(), context.proc());
         return agents.size() == 1 ? Optional.of(agents.getFirst()) : Optional.empty();
     }
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns
     /// `CONSUL_DATA_DIR` if there is no such directory, or more than one.
     public static Path dataDirectory(LauncherContext context) {
-        return dataDirectory(configured(context), context.proc());
+        return dataDirectory(context.settings(), context.proc());
     }
 
-    public static Path dataDirectory(Path configured, Path proc) {
+    static Path dataDirectory(Settings settings, Path proc) {
         Set<Path> found = new HashSet<>();
-        for (Agent agent : candidates(configured, proc)) {
+        for (Agent agent : candidates(settings, proc)) {
             Optional<Path> data = ExplicitSettings.dataDirectory(agent.arguments());
             if (data.isPresent() && Files.isDirectory(data.get().resolve("launcher"))) {
                 found.add(data.get());
             }
         }
-        return found.size() == 1 ? found.iterator().next() : configured;
+        return found.size() == 1 ? found.iterator().next() : configured(settings);
     }
 
-    private static List<Agent> candidates(Path configured, Path proc) {
+    private static List<Agent> candidates(Settings settings, Path proc) {
         List<Agent> all = RunningAgents.all(proc);
-        List<Agent> own =
-                all.stream().filter(agent -> ApiLocator.uses(agent, configured)).toList();
-        return own.isEmpty() ? all.stream().filter(Agent::isInThisNetwork).toList() : own;
+        Stream<Predicate<Agent>> signs = Stream.of(
+                agent -> ApiLocator.uses(agent, configured(settings)),
+                Agent::isInThisNetwork,
+                agent -> !isLoopback(ApiLocator.api(settings.consulApi(), List.of(agent.arguments()))));
+        return signs.map(sign -> all.stream().filter(sign).toList())
+                .filter(agents -> !agents.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
-    private static Path configured(LauncherContext context) {
-        return context.settings().container().dataDirectory().value();
+    private static boolean isLoopback(Address api) {
+        return api instanceof Address.Tcp tcp && (tcp.host().equals("localhost") || Addresses.isLoopback(tcp.host()));
+    }
+
+    private static Path configured(Settings settings) {
+        return settings.container().dataDirectory().value();
     }
 }

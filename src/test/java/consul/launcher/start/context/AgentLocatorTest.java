@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,12 @@ final class AgentLocatorTest {
 
     @TempDir
     private Path directory;
+
+    private Path foundDataDirectory() {
+        Map<String, String> variables =
+                Map.of("CONSUL_DATA_DIR", directory.resolve("configured").toString());
+        return AgentLocator.dataDirectory(Settings.read(new Environment(variables)), directory.resolve("proc"));
+    }
 
     /// The processes that run here, and the directory that is found. In `bare` no launcher keeps anything; in
     /// `configured` an earlier one may have done so.
@@ -43,7 +50,7 @@ final class AgentLocatorTest {
             Files.writeString(entry.resolve("cmdline"), process.replace(' ', '\0') + "\0");
         }
 
-        assertEquals(directory.resolve(found), AgentLocator.dataDirectory(directory.resolve("configured"), proc));
+        assertEquals(directory.resolve(found), foundDataDirectory());
     }
 
     @Test
@@ -56,7 +63,7 @@ final class AgentLocatorTest {
             Files.writeString(process.resolve("cmdline"), "consul\0agent\0-data-dir=" + directory.resolve(name) + "\0");
         }
 
-        assertEquals(configured, AgentLocator.dataDirectory(configured, directory.resolve("proc")));
+        assertEquals(configured, foundDataDirectory());
     }
 
     @Test
@@ -68,7 +75,7 @@ final class AgentLocatorTest {
         Path process = Files.createDirectories(directory.resolve("proc/7"));
         Files.writeString(process.resolve("cmdline"), "consul\0agent\0-data-dir=" + directory.resolve("other") + "\0");
 
-        assertEquals(configured, AgentLocator.dataDirectory(configured, directory.resolve("proc")));
+        assertEquals(configured, foundDataDirectory());
     }
 
     @Test
