@@ -44,15 +44,7 @@ public final class WordSplitter {
     private String readWithLineBreaks() {
         StringBuilder kept = new StringBuilder();
         while (position < text.length()) {
-            int start = position;
-            if (skip(",")) {
-                kept.append('\n');
-            } else if (isAtSeparator()) {
-                kept.append(text.charAt(position++));
-            } else {
-                readWord();
-                kept.append(text, start, position);
-            }
+            kept.append(skip(",") ? "\n" : readVerbatim());
         }
         return kept.toString();
     }
@@ -60,18 +52,25 @@ public final class WordSplitter {
     private String readWithoutComments() {
         StringBuilder kept = new StringBuilder();
         while (position < text.length()) {
-            int start = position;
             if (skip("#")) {
                 int lineEnd = text.indexOf('\n', position);
                 position = lineEnd < 0 ? text.length() : lineEnd;
-            } else if (isAtSeparator()) {
-                kept.append(text.charAt(position++));
             } else {
-                readWord();
-                kept.append(text, start, position);
+                kept.append(readVerbatim());
             }
         }
         return kept.toString();
+    }
+
+    /// The next separator, or the next word with its quotes.
+    private String readVerbatim() {
+        int start = position;
+        if (isAtSeparator()) {
+            position++;
+        } else {
+            readWord();
+        }
+        return text.substring(start, position);
     }
 
     private List<String> readWords() {
