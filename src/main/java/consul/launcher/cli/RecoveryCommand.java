@@ -17,13 +17,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "recovery",
         customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [--accept-loss TIME] [HASH]",
         description = "Show what this server knows about a lost quorum, and recover from it.")
-final class RecoveryCommand {
-
-    private final LauncherContext context;
-
-    RecoveryCommand(LauncherContext context) {
-        this.context = context;
-    }
+record RecoveryCommand(LauncherContext context) {
 
     int run(List<String> words) {
         return CommandParser.run(context, this, words);

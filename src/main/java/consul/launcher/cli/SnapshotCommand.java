@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "consul-launcher snapshot save, list [--json], inspect [--json] [NAME|latest],"
                 + " or restore [--yes] [--as-is] [NAME|latest]",
         description = "Save, list, inspect and restore the snapshots at CONSUL_SNAPSHOT_URL.")
-final class SnapshotCommand {
+record SnapshotCommand(LauncherContext context) {
 
     static final class Format {
         @Option(
@@ -29,12 +29,6 @@ final class SnapshotCommand {
     static final class Selection {
         @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name from snapshot list. Default: latest.")
         String name = SnapshotAccess.LATEST;
-    }
-
-    private final LauncherContext context;
-
-    SnapshotCommand(LauncherContext context) {
-        this.context = context;
     }
 
     int run(List<String> words) {

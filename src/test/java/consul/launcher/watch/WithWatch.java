@@ -21,7 +21,7 @@ import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.ServerSearch;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.ApiFeature;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -149,7 +149,7 @@ abstract class WithWatch {
                 Map.of("AWS_METADATA_SERVICE_TIMEOUT", "30", "AWS_EC2_METADATA_SERVICE_ENDPOINT", agent.url()));
         LauncherFiles files = new LauncherFiles(directory);
         return new WatchedAgent(
-                new AgentProfile(role, duties, 3, agent.name, 0),
+                AgentProfiles.of(role, duties, 3, agent.name, 0),
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
                 new WatchedAgent.Controls(

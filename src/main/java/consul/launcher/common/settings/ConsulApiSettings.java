@@ -29,9 +29,6 @@ public record ConsulApiSettings(
         Optional<Path> tokenFile,
         SecuritySettings security) {
 
-    /// Where the agent's API is, for every Consul tool.
-    public static final String ADDRESS = Variables.CONSUL_HTTP_ADDR.name();
-
     /// Consul's port for plain HTTP.
     public static final int PORT = 8500;
 

@@ -18,9 +18,6 @@ public record HookSettings(
         Optional<String> group,
         Optional<Sourced<URI>> endpoint) {
 
-    public static final String LAUNCH = Variables.CONSUL_LAUNCH_HOOK.name();
-    public static final String TERMINATION = Variables.CONSUL_TERMINATION_HOOK.name();
-
     static HookSettings from(Environment environment) {
         return new HookSettings(
                 environment.value(Variables.CONSUL_LAUNCH_HOOK),

@@ -41,8 +41,8 @@ public record LifecycleHookExam(HookSettings hooks, LifecycleActions group) {
         List<Problem> problems = new ArrayList<>();
         try {
             Map<String, String> transitions = group.hooks();
-            check(hooks.launch(), HookSettings.LAUNCH, TRANSITION + "LAUNCHING", transitions, problems);
-            check(hooks.termination(), HookSettings.TERMINATION, TRANSITION + "TERMINATING", transitions, problems);
+            check(hooks.launch(), "CONSUL_LAUNCH_HOOK", TRANSITION + "LAUNCHING", transitions, problems);
+            check(hooks.termination(), "CONSUL_TERMINATION_HOOK", TRANSITION + "TERMINATING", transitions, problems);
         } catch (AwsException e) {
             // Only this check lists the hooks, so the permission to list them is optional.
             if (!e.failure.detail().equals("autoscaling:DescribeLifecycleHooks")) {

@@ -1,7 +1,6 @@
 package consul.launcher.start.advice;
 
 import consul.launcher.common.settings.ApiAddressParser;
-import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import java.util.ArrayList;
@@ -24,9 +23,9 @@ final class IgnoredSettings {
                                 + OWN_JVM_OPTIONS + ", or set that variable empty if there are none");
             }
         }
-        String address = environment.get(ConsulApiSettings.ADDRESS).orElse("");
+        String address = environment.get(Variables.CONSUL_HTTP_ADDR.name()).orElse("");
         if (!address.equals(ApiAddressParser.withoutUserAndQuery(address))) {
-            warnings.add(ConsulApiSettings.ADDRESS + " has a user, a password or a query, which is ignored: give the"
+            warnings.add("CONSUL_HTTP_ADDR has a user, a password or a query, which is ignored: give the"
                     + " address alone, and a token in CONSUL_HTTP_TOKEN");
         }
         return warnings;

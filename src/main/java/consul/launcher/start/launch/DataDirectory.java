@@ -1,5 +1,7 @@
 package consul.launcher.start.launch;
 
+import static consul.launcher.common.settings.Variables.CONSUL_HTTP_ADDR;
+
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.data.DataDamage;
@@ -10,7 +12,6 @@ import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.UrlMasker;
-import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
@@ -128,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
             return ReadyFile.none();
         }
         String address =
-                context.settings().environment().get(ConsulApiSettings.ADDRESS).orElse("");
+                context.settings().environment().get(CONSUL_HTTP_ADDR.name()).orElse("");
         return new ReadyFile(configured, UrlMasker.of(address), context.clock());
     }
 

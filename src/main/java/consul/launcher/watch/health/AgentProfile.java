@@ -18,10 +18,6 @@ import java.util.Set;
 public record AgentProfile(
         AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter, boolean comparesLogs) {
 
-    public AgentProfile(AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter) {
-        this(role, duties, expectedServers, instanceId, jitter, duties.contains(Duty.QUORUM));
-    }
-
     public static AgentProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
         Set<Duty> duties = EnumSet.noneOf(Duty.class);
         for (ApiFeature feature : ApiFeature.of(role, settings)) {
@@ -53,7 +49,8 @@ public record AgentProfile(
         }
         FailSafe failSafe = new FailSafe(settings);
         duties.removeIf(duty -> !isAllowed(duty, failSafe));
-        return new AgentProfile(role, duties, settings.agent().bootstrapExpect().orElse(0), instanceId, Math.random());
+        int expectedServers = settings.agent().bootstrapExpect().orElse(0);
+        return new AgentProfile(role, duties, expectedServers, instanceId, Math.random(), duties.contains(Duty.QUORUM));
     }
 
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {

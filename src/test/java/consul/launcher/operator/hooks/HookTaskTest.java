@@ -14,6 +14,7 @@ import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class HookTaskTest {
         agent.leader = "10.0.0.2:8300";
         ConsulClient client = agent.open();
         HookTask task = new HookTask(hook, 3, client, this::send, () -> now);
-        AgentProfile profile = new AgentProfile(AgentRole.SERVER, Set.of(duty), 3, agent.name, 0);
+        AgentProfile profile = AgentProfiles.of(AgentRole.SERVER, Set.of(duty), 3, agent.name, 0);
         DutyDriver driver = new DutyDriver(profile, task, new ConsulAgents(client, _ -> client), () -> now, log.log());
         driver.setInstance(instance);
         return driver;

@@ -17,6 +17,7 @@ import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class FirstJoinTaskTest {
         ClusterObserver observer =
                 new ClusterObserver(client.name, new ConsulAgents(agent, _ -> agent), ec2, () -> now);
         FirstJoinTask task = new FirstJoinTask(new ServerJoiner(observer, agent, _ -> agent), () -> chance);
-        AgentProfile profile = new AgentProfile(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
+        AgentProfile profile = AgentProfiles.of(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
         DutyDriver driver = new DutyDriver(profile, task, observer.agents(), () -> now, new RecordedLog().log());
         for (int second = 0; second < 150; second++) {
             driver.poll("");

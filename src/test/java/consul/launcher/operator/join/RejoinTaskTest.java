@@ -23,6 +23,7 @@ import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +59,7 @@ final class RejoinTaskTest {
     private DutyDriver rejoin(AgentRole role, int servers) {
 
         own.members = List.of(own.as(Member.Status.ALIVE), member("i-00000001", "10.0.0.1", Member.Status.ALIVE, true));
-        AgentProfile profile = new AgentProfile(role, Set.of(Duty.REJOIN), servers, own.name, 1);
+        AgentProfile profile = AgentProfiles.of(role, Set.of(Duty.REJOIN), servers, own.name, 1);
         return new DutyDriver(profile, task(1), new ConsulAgents(agent, this::open), () -> now, log.log());
     }
 

@@ -21,6 +21,7 @@ import consul.launcher.watch.dispatch.DeferredBootstrap;
 import consul.launcher.watch.dispatch.DutySchedule;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.AgentStateTracker;
 import consul.launcher.watch.health.Timed;
@@ -92,7 +93,7 @@ final class InProcessLauncher {
         this.world = world;
         this.agents = agents;
         this.settings = settings;
-        this.profile = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 0, instanceId, 0);
+        this.profile = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 0, instanceId, 0);
         this.process = newProcess();
         this.log = process.log(world::log);
         LauncherFiles files = process.files(world.disk());

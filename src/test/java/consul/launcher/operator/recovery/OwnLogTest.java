@@ -9,6 +9,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.AgentStateTracker;
 import consul.launcher.watch.health.Timed;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// How the launcher learns until when its server's log is complete.
 final class OwnLogTest {
 
-    static final AgentProfile SERVER = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instance("a"), 0);
+    static final AgentProfile SERVER = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instance("a"), 0);
 
     private final Outage it = new Outage();
     private final AgentStateTracker tracker = new AgentStateTracker(SERVER, it, it.files, it, it.log);

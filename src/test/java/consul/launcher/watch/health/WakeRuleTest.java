@@ -151,7 +151,7 @@ final class WakeRuleTest {
 
     @Test
     void wakesAnOperatorToDecideADeferredBootstrap() {
-        var profile = new AgentProfile(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instanceId, 0);
+        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instanceId, 0);
         AgentState state = stateOfLoneServer(Leader.NOT_YET, /* defersBootstrap= */ true);
 
         assertEquals(Map.of(Duty.QUORUM, new Need(Cause.NO_RAFT_DATA, START)), new WakeRule(profile, state).needs());
@@ -172,13 +172,13 @@ final class WakeRuleTest {
                 hasReport,
                 Optional.of(missingSince),
                 /* defersBootstrap= */ false);
-        var profile = new AgentProfile(AgentRole.SERVER, Set.of(Duty.TOKENS), 3, instanceId, 0);
+        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.TOKENS), 3, instanceId, 0);
         assertEquals(
                 Map.of(Duty.TOKENS, new Need(Cause.TOKEN_MISSING, missingSince)), new WakeRule(profile, state).needs());
     }
 
     private Set<Duty> dutiesOfServer(Duty duty, int expectedServers, AgentState state) {
-        var profile = new AgentProfile(AgentRole.SERVER, Set.of(duty), expectedServers, instanceId, 0);
+        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(duty), expectedServers, instanceId, 0);
         return new WakeRule(profile, state).needs().keySet();
     }
 
@@ -196,7 +196,7 @@ final class WakeRuleTest {
     }
 
     private @Nullable Need need(Duty duty, AgentRole role, Leader leader, int seconds) {
-        AgentProfile profile = new AgentProfile(role, Set.of(duty), 3, instanceId, jitter);
+        AgentProfile profile = AgentProfiles.of(role, Set.of(duty), 3, instanceId, jitter);
         AgentState health = new AgentState(
                 START.plusSeconds(seconds),
                 new Timed<>(leader, START),
