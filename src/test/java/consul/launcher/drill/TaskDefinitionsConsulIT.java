@@ -67,6 +67,12 @@ final class TaskDefinitionsConsulIT {
         LocalAgent survivor = servers.getFirst();
         LocalAgent client = startClient(Map.of());
         awaitService(client);
+        // The client's stream moves to the survivor, and takes over its catalog even if that is behind.
+        LocalCluster.until(
+                "the survivor to have the service",
+                () -> survivor.get("/v1/health/service/web?stale&passing")
+                        .orElse("")
+                        .contains(client.spec().id()));
 
         servers.subList(1, 3).forEach(LocalAgent::kill);
         LocalCluster.until("nobody to be ready", () -> !survivor.isReady() && !client.isReady());
