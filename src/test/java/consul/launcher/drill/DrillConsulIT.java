@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The parts of the drill that a change is most likely to break, and would be worst.
@@ -54,6 +55,16 @@ final class DrillConsulIT {
             names = {"FIVE", "STOPPED", "PARTITION", "EMPTIED", "IPV6", "RESTORED", "TORN_SNAPSHOT"})
     void comesOutAsTheDecisionTableSays(Scenario scenario) {
         String result = Main.play(Run.quick(scenario), LAUNCHER, RealConsul.find(), directory, System.out);
+
+        assertTrue(result.startsWith("ok"), result);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FIVE, DUAL_STACK", "COPIED_DISK, HALF_IPV4"})
+    void comesOutTheSameOnDualStack(Scenario scenario, Run.Network network) {
+        Run run = Run.quick(scenario).in(network);
+
+        String result = Main.play(run, LAUNCHER, RealConsul.find(), directory, System.out);
 
         assertTrue(result.startsWith("ok"), result);
     }

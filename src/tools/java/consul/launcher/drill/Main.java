@@ -24,7 +24,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --faults | --scenario NAME…]
-/// [--check] [--defaults] [--without] [--times N] [--at-once N] [--seed N] [--mixed LAUNCHER]`.
+/// [--check] [--defaults] [--without] [--times N] [--at-once N] [--seed N] [--mixed LAUNCHER]
+/// [--dual-stack | --half-ipv4]`.
 public final class Main {
 
     private static final int SIDE_BY_SIDE = 3;
@@ -37,6 +38,7 @@ public final class Main {
         boolean check = false;
         boolean hooks = true;
         long seed = 1;
+        Run.Network network = Run.Network.SINGLE_STACK;
         Optional<Path> otherLauncher = Optional.empty();
         int times = 1;
         OptionalInt atOnce = OptionalInt.empty();
@@ -51,6 +53,8 @@ public final class Main {
                 case "--defaults" -> defaults = true;
                 case "--check" -> check = true;
                 case "--without" -> hooks = false;
+                case "--dual-stack" -> network = Run.Network.DUAL_STACK;
+                case "--half-ipv4" -> network = Run.Network.HALF_IPV4;
                 case "--scenario" -> {
                     scenarios.add(Arrays.stream(Scenario.values())
                             .filter(scenario -> scenario.label().equals(value))
@@ -90,7 +94,7 @@ public final class Main {
         for (Scenario scenario : chosen) {
             for (int repetition = 0; repetition < times; repetition++) {
                 boolean isSlow = defaults || scenario.measuresWrites();
-                runs.add(new Run(scenario, repetition, isSlow, hooks, seed + repetition, otherLauncher));
+                runs.add(new Run(scenario, repetition, isSlow, hooks, seed + repetition, network, otherLauncher));
             }
         }
         RealConsul consul = new RealConsul(Path.of(args[1]));
@@ -180,6 +184,9 @@ public final class Main {
         System.err.println(
                 "  --mixed REV     as the first option: every second server has the launcher of that release or commit;");
         System.err.println("                  in the second run of --times the others have");
+        System.err.println(
+                "  --dual-stack    instances have IPv4 and IPv6, agents have -bind=::, and servers advertise IPv6");
+        System.err.println("  --half-ipv4     the same, but every second server advertises IPv4");
         System.err.println("  --seed N    of the scenario history; each further run of --times takes the next one");
         System.err.println("scenarios:");
         for (Scenario scenario : Scenario.values()) {
@@ -191,9 +198,12 @@ public final class Main {
 
     /// `ok` with figures, what failed, or why the run is left out.
     static String play(Run run, Path launcher, RealConsul consul, Path directory, PrintStream out) {
+        if (run.isDualStack() && !run.scenario().allowsDualStack()) {
+            return OwnNetworkRun.LEFT_OUT + ": it can't be played on dual stack";
+        }
         // Its mock needs the ports 80 and 443 for itself.
         boolean sharesNoNetwork = run.scenario() == Scenario.IPV6;
-        if (sharesNoNetwork || (run.scenario().cutsNetwork() && !InstanceNetwork.canBeCreatedHere())) {
+        if (sharesNoNetwork || (run.needsNamespaces() && !InstanceNetwork.canBeCreatedHere())) {
             return OwnNetworkRun.play(run, launcher, consul, directory, out);
         }
         return playHere(run, launcher, consul, directory, out);

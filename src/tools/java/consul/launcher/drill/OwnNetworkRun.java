@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/// Plays a run that cuts the network in a JVM under `bin/lib/apart`. The drill itself stays in the machine's network,
+/// Plays a run that needs network namespaces in a JVM under `bin/lib/apart`. The drill itself stays in the machine's
+/// network,
 /// since other scenarios fetch programs.
 public final class OwnNetworkRun {
 
-    /// Begins the result of a run that this machine can't play.
+    /// Begins the result of a run that can't be played.
     static final String LEFT_OUT = "LEFT OUT";
 
     private static final Duration RELAY_INTERVAL = Duration.ofMillis(500);

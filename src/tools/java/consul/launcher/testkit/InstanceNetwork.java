@@ -71,6 +71,7 @@ public final class InstanceNetwork implements AutoCloseable {
             """;
 
     private final String subnet;
+    private final boolean isDualStack;
     private final String bridge;
 
     /// By address, the process that keeps the instance's namespace.
@@ -81,29 +82,52 @@ public final class InstanceNetwork implements AutoCloseable {
 
     /// @param subnet the beginning of its addresses, `127.0.100.` for example. Nothing on loopback may use them.
     ///     With `2001:db8::` the instances have only IPv6
+    /// @param isDualStack whether each IPv4 address comes with an IPv6 address. A cut then applies to both
     /// @throws IllegalStateException unless [#canBeCreatedHere]
-    public InstanceNetwork(String subnet) {
+    public InstanceNetwork(String subnet, boolean isDualStack) {
         if (!canBeCreatedHere()) {
             throw new IllegalStateException("this process needs a network of its own; start it by bin/lib/apart");
         }
         this.subnet = subnet;
+        this.isDualStack = isDualStack;
         this.bridge = name(gateway());
         run("ip", "link", "add", bridge, "type", "bridge");
         // By default a bridge changes its MAC address to the lowest of its ports.
         run("ip", "link", "set", bridge, "address", "02:00:00:00:00:01");
-        run(configuration(bridge, gateway()));
+        configure(List.of(), bridge, gateway());
     }
 
-    private boolean isIpv6() {
-        return subnet.contains(":");
+    private static boolean isIpv6(String address) {
+        return address.contains(":");
     }
 
-    /// The command that gives an interface its address and its route.
-    private List<String> configuration(String device, String address) {
-        if (isIpv6()) {
-            return List.of("sh", "-ec", CONFIGURE_IPV6, "-", device, address, gateway());
+    /// An address or a range, and on dual stack also its counterpart in IPv6.
+    private List<String> inEachFamily(String address) {
+        if (!isDualStack) {
+            return List.of(address);
         }
-        return List.of("sh", "-ec", CONFIGURE, "-", device, address, everyone());
+        return List.of(address, IpStack.ipv6Of(address).replace("0/24", "/64"));
+    }
+
+    /// Gives an interface its addresses and its routes.
+    ///
+    /// @param enter leads into the interface's namespace
+    private void configure(List<String> enter, String device, String address) {
+        for (String each : inEachFamily(address)) {
+            if (isIpv6(each)) {
+                run(
+                        enter,
+                        "sh",
+                        "-ec",
+                        CONFIGURE_IPV6,
+                        "-",
+                        device,
+                        each,
+                        inEachFamily(gateway()).getLast());
+            } else {
+                run(enter, "sh", "-ec", CONFIGURE, "-", device, each, everyone());
+            }
+        }
     }
 
     /// Whether this process may change its network, and that has no way out.
@@ -129,7 +153,7 @@ public final class InstanceNetwork implements AutoCloseable {
 
     /// All addresses, also those of instances that come later.
     public String everyone() {
-        return subnet + (isIpv6() ? "/64" : "0/24");
+        return subnet + (isIpv6(subnet) ? "/64" : "0/24");
     }
 
     /// The words before a command that is to run on an instance. The first call creates the instance's namespace.
@@ -151,7 +175,7 @@ public final class InstanceNetwork implements AutoCloseable {
                 () -> !namespaceOf(namespace.pid()).equals(namespaceOf("self")));
         List<Object> peer = List.of("peer", "name", "eth0", "netns", namespace.pid());
         run("ip", "link", "add", name(address), "master", bridge, "up", "type", "veth", peer);
-        run(enter(namespace), configuration("eth0", address));
+        configure(enter(namespace), "eth0", address);
         return namespace;
     }
 
@@ -174,19 +198,28 @@ public final class InstanceNetwork implements AutoCloseable {
 
     /// Drops every packet between an instance and the others.
     public Cut isolate(String address) {
-        return drop("%1$s saddr %2$s drop; %1$s daddr %2$s drop; ".formatted(protocol(), address));
+        StringBuilder rules = new StringBuilder();
+        for (String each : inEachFamily(address)) {
+            rules.append("%1$s saddr %2$s drop; %1$s daddr %2$s drop; ".formatted(protocolOf(each), each));
+        }
+        return drop(rules.toString());
     }
 
     /// As nftables names it.
-    private String protocol() {
-        return isIpv6() ? "ip6" : "ip";
+    private static String protocolOf(String address) {
+        return isIpv6(address) ? "ip6" : "ip";
     }
 
     private String rules(String from, String to, Traffic... traffic) {
+        List<String> sources = inEachFamily(from);
+        List<String> destinations = inEachFamily(to);
         StringBuilder rules = new StringBuilder();
-        for (Traffic kind : traffic) {
-            rules.append("%1$s saddr %2$s %1$s daddr %3$s meta l4proto { tcp, udp } th dport %4$s drop; "
-                    .formatted(protocol(), from, to, kind.ports));
+        for (int family = 0; family < sources.size(); family++) {
+            String source = sources.get(family);
+            for (Traffic kind : traffic) {
+                rules.append("%1$s saddr %2$s %1$s daddr %3$s meta l4proto { tcp, udp } th dport %4$s drop; "
+                        .formatted(protocolOf(source), source, destinations.get(family), kind.ports));
+            }
         }
         return rules.toString();
     }

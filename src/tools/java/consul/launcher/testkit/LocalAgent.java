@@ -42,24 +42,47 @@ public final class LocalAgent {
     /// What to start.
     ///
     /// @param id the EC2 instance's, which becomes the node's name
-    /// @param address of the instance and the agent
-    public record Spec(Role role, String id, String address, String zone) {
+    /// @param address of the instance and the agent's API; on dual stack the one of IPv4
+    public record Spec(Role role, String id, String address, String zone, IpStack stack) {
 
         public static Spec server(String id, String address) {
-            return new Spec(Role.SERVER, id, address, "eu-central-1a");
+            return new Spec(Role.SERVER, id, address, "eu-central-1a", IpStack.SINGLE);
         }
 
         public static Spec client(String id, String address) {
-            return new Spec(Role.CLIENT, id, address, "eu-central-1a");
+            return new Spec(Role.CLIENT, id, address, "eu-central-1a", IpStack.SINGLE);
         }
 
         /// Its address with a port, as Consul writes it.
         public String at(int port) {
-            return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
+            return withPort(address, port);
+        }
+
+        /// The address that gossip and raft know it by.
+        public String advertised() {
+            return stack == IpStack.DUAL ? IpStack.ipv6Of(address) : address;
+        }
+
+        public String raftAddress() {
+            return withPort(advertised(), 8300);
+        }
+
+        private static String withPort(String host, int port) {
+            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+
+        /// Its instance, for the EC2 mock's command `launch`.
+        public String instance() {
+            String ipv6 = stack == IpStack.SINGLE ? "" : ",ipv6=" + IpStack.ipv6Of(address);
+            return "id=" + id + ",address=" + address + ipv6 + ",zone=" + zone;
+        }
+
+        public Spec on(IpStack other) {
+            return new Spec(role, id, address, zone, other);
         }
 
         public Spec inZone(String other) {
-            return new Spec(role, id, address, other);
+            return new Spec(role, id, address, other, stack);
         }
     }
 
@@ -161,7 +184,7 @@ public final class LocalAgent {
     /// Whether its log has the entry that added it. This reads raft's statistics, since a new server passes even
     /// stale reads on to the leader.
     public boolean isInOwnRaftConfiguration() {
-        return get("/v1/agent/self").orElse("").contains(" Address:" + spec.address() + ":");
+        return get("/v1/agent/self").orElse("").contains(" Address:" + spec.raftAddress());
     }
 
     /// A member of the cluster as an agent sees it.

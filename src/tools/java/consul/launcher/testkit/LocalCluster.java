@@ -187,7 +187,7 @@ public final class LocalCluster implements AutoCloseable {
         List<LocalAgent> expected = running();
         List<String> servers = expected.stream()
                 .filter(agent -> agent.spec().role() == LocalAgent.Role.SERVER)
-                .map(agent -> agent.spec().at(8300))
+                .map(agent -> agent.spec().raftAddress())
                 .sorted()
                 .toList();
         Eventually.value(
@@ -232,9 +232,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /// Launches an instance with the servers' tag, and starts nothing on it.
     public void launchInstance(LocalAgent.Spec spec) {
-        ec2.command(
-                "launch",
-                "id=" + spec.id() + ",address=" + spec.address() + ",zone=" + spec.zone() + ",tag:Role=consul");
+        ec2.command("launch", spec.instance() + ",tag:Role=consul");
     }
 
     /// Launches the instance if there is none yet, and the agent on it, with `run agent`.
@@ -345,8 +343,8 @@ public final class LocalCluster implements AutoCloseable {
         environment.put("CONSUL_DISABLE_PERM_MGMT", "1");
         environment.put("CONSUL_DATA_DIR", home.resolve("data").toString());
         environment.put("CONSUL_CONFIG_DIR", home.resolve("config").toString());
-        environment.put("CONSUL_BIND", "-bind=" + spec.address());
-        environment.put("CONSUL_CLIENT", "-client=" + spec.address());
+        environment.put("CONSUL_BIND", bindFlags(spec));
+        environment.put("CONSUL_CLIENT", "-client=" + (spec.stack() == IpStack.SINGLE ? spec.address() : "0.0.0.0"));
         environment.put("CONSUL_RETRY_JOIN", String.join(" ", join));
         environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", metadataEndpoint(spec));
         // The second of the default is short where many start at once on a machine with few cores.
@@ -356,6 +354,14 @@ public final class LocalCluster implements AutoCloseable {
             environment.put("BOOTSTRAP_EXPECT", Integer.toString(join.size()));
         }
         return environment;
+    }
+
+    private static String bindFlags(LocalAgent.Spec spec) {
+        return switch (spec.stack()) {
+            case SINGLE -> "-bind=" + spec.address();
+            case DUAL -> "-bind=::";
+            case DUAL_AT_IPV4 -> "-bind=:: -advertise=" + spec.address();
+        };
     }
 
     /// Stops what still runs.

@@ -42,7 +42,10 @@ final class EcsCluster implements AutoCloseable {
         stage.servers().forEach(servers::adopt);
         List<LocalAgent> agents = List.of(stage.launchClient(), launchSecondClient.get());
         agents.forEach(clients::adopt);
-        agents.forEach(agent -> applications.add(new Application(agent)));
+        for (LocalAgent agent : agents) {
+            applications.add(
+                    new Application(agent, stage.listenAddress(agent.spec().address())));
+        }
         lookups = Optional.of(new Lookups(applications));
         stage.writes().sendThrough(agents);
         servers.awaitHealthy();

@@ -5,10 +5,12 @@ import static consul.launcher.testkit.Unchecked.read;
 import consul.launcher.drill.scenario.Replacement.Order;
 import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +28,7 @@ public record LossDrill(Stage stage) {
             case KILLED -> killed();
             case STOPPED -> stopped();
             case API_DOWN -> apiDown();
+            case COPIED_DISK -> copiedDisk();
             case ALL_REPLACED -> allReplaced();
             case NEWCOMER -> newcomer();
             case ONE_BY_ONE -> oneByOne();
@@ -108,6 +111,21 @@ public record LossDrill(Stage stage) {
         stage.until(
                 "recovery, or a refusal because of the loss",
                 () -> stage.applied() == 1 || survivor.log().contains("more acknowledged writes may be lost"));
+    }
+
+    private void copiedDisk() {
+        LocalAgent survivor = stage.servers().getFirst();
+        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
+        stage.awaitNoLeader(survivor);
+        Path copy = stage.cluster().share("copied-disk");
+        List<Path> files =
+                List.of(survivor.data().resolve("node-id"), survivor.data().resolve("raft"));
+        Command.of("cp", "-a", files, copy).run().exits(0);
+        stage.set("CONSUL_DATA_DIR", copy.toString());
+        stage.launch();
+        stage.awaitLog(survivor, "runs on a copy of the other's disk");
+        stage.letPass(stage.longestRecovery());
+        requireNothingApplied();
     }
 
     private void allReplaced() {

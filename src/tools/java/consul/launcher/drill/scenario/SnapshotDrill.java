@@ -41,7 +41,7 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     private void startStore() {
-        s3 = Optional.of(S3Server.start(home, stage.address(9), BUCKET));
+        s3 = Optional.of(S3Server.start(home, stage.listenAddress(stage.address(9)), BUCKET));
     }
 
     @Override

@@ -23,6 +23,7 @@ public enum Scenario {
     GOSSIP_ONLY("2 terminated, and their replacements reach the survivor only by gossip: they wait for it"),
     CUT_THEN_LOSS("a server is cut off, another is terminated, and the first returns: a leader at once"),
     API_DOWN("3 servers, 2 terminated while the EC2 API is denied, then down: nothing is done until it answers"),
+    COPIED_DISK("2 terminated, and a replacement has a copy of the survivor's disk: nothing is done"),
     ALL_REPLACED("3 servers, all terminated and replaced: nobody holds the data, and nothing is done"),
     NEWCOMER("3 servers, all terminated just after the first replacement joined: it goes on with their data"),
     ONE_BY_ONE("3 servers, each terminated and replaced in turn, as by an instance refresh: nothing is done"),
@@ -154,7 +155,23 @@ public enum Scenario {
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
-    /// Whether each instance needs a network namespace.
+    /// Whether it can be played on dual stack. Those can't that have their own addresses or a second cluster, or that
+    /// run a resolver or Patroni at a client's address.
+    public boolean allowsDualStack() {
+        return !EnumSet.of(
+                        IPV6,
+                        SECURE,
+                        SECONDARY,
+                        FIRST_LEADER,
+                        ECS_VERSUS_SCRIPT,
+                        ECS_CLIENTS,
+                        ECS_STANDBY,
+                        ECS_STANDBY_BAD,
+                        RESTORED_LOCKS)
+                .contains(this);
+    }
+
+    /// Whether each instance needs a network namespace, even with a single stack.
     public boolean cutsNetwork() {
         return EnumSet.of(
                         PARTITION,

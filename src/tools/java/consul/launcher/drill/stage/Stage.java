@@ -10,6 +10,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.InstanceNetwork.Cut;
 import consul.launcher.testkit.InstanceNetwork.Traffic;
+import consul.launcher.testkit.IpStack;
 import consul.launcher.testkit.Ipv6Aws;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -117,7 +118,8 @@ public final class Stage implements AutoCloseable {
         this.raftMultiplier = defaults ? DEFAULT_RAFT_MULTIPLIER : 1;
         io(() -> Files.createDirectories(directory));
         subnet = run.subnet();
-        network = scenario.cutsNetwork() ? Optional.of(new InstanceNetwork(subnet)) : Optional.empty();
+        network =
+                run.needsNamespaces() ? Optional.of(new InstanceNetwork(subnet, run.isDualStack())) : Optional.empty();
         Options mock = scenario == Scenario.IPV6 ? new Ipv6Aws(directory).create() : Options.loopback();
         cluster = new LocalCluster(launcher, consul, directory, addresses(FIRST, FIRST + scenario.servers() - 1), mock);
         network.ifPresent(cluster::useNetwork);
@@ -140,6 +142,11 @@ public final class Stage implements AutoCloseable {
 
     public String address(int number) {
         return subnet + (addressOffset + number);
+    }
+
+    /// Where a server of this process listens for the instances: at this address, or else at their network's gateway.
+    public String listenAddress(String onLoopback) {
+        return network.map(InstanceNetwork::gateway).orElse(onLoopback);
     }
 
     public long seed() {
@@ -307,17 +314,13 @@ public final class Stage implements AutoCloseable {
     /// Launches an instance and starts a server on it.
     public LocalAgent launch() {
         int number = next++;
-        LocalAgent.Spec spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
+        LocalAgent.Spec spec = serverSpec(number);
         if (Scenario.alarms().contains(scenario)) {
             spec = spec.inZone("eu-central-1" + "abc".charAt(number % 3));
         }
         String group = "tag:aws:autoscaling:groupName=" + (replaces ? GROUP : GROUP_WITHOUT_HOOKS);
-        cluster.ec2()
-                .command(
-                        "launch",
-                        "id=%s,address=%s,zone=%s,tag:Role=consul,%s"
-                                .formatted(spec.id(), spec.address(), spec.zone(), group));
-        if ((number + run.repetition()) % 2 == 0 && run.otherLauncher().isPresent()) {
+        cluster.ec2().command("launch", spec.instance() + ",tag:Role=consul," + group);
+        if (run.isSecond(number) && run.otherLauncher().isPresent()) {
             cluster.useLauncher(spec, run.otherLauncher().get());
             note(spec.id() + " gets the other revision");
         }
@@ -325,6 +328,11 @@ public final class Stage implements AutoCloseable {
         servers.add(agent);
         note("launched " + agent);
         return agent;
+    }
+
+    private LocalAgent.Spec serverSpec(int number) {
+        return LocalAgent.Spec.server("i-0dd000000000000" + number, address(number))
+                .on(run.stackOfServer(number));
     }
 
     /// Launches an instance without the servers' tag, and starts a client on it.
@@ -343,8 +351,9 @@ public final class Stage implements AutoCloseable {
 
     private LocalAgent.Spec launchClientInstance() {
         int number = nextClient++;
-        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd000000000000" + number, address(number));
-        cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=client");
+        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd000000000000" + number, address(number))
+                .on(run.stackOfClient());
+        cluster.ec2().command("launch", spec.instance() + ",tag:Role=client");
         return spec;
     }
 
@@ -373,8 +382,8 @@ public final class Stage implements AutoCloseable {
         set("TAG_VALUE", tag);
         List<LocalAgent> others = new ArrayList<>();
         for (int number = first; number < nextOther; number++) {
-            LocalAgent.Spec spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
-            cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address() + ",tag:Role=" + tag);
+            LocalAgent.Spec spec = serverSpec(number);
+            cluster.ec2().command("launch", spec.instance() + ",tag:Role=" + tag);
             others.add(start(spec, Map.of(), first, nextOther - 1));
         }
         set("TAG_VALUE", "consul");
@@ -413,6 +422,10 @@ public final class Stage implements AutoCloseable {
             case SERVER -> List.of("-server", "-bootstrap-expect=" + scenario.servers(), node);
             case CLIENT -> List.of(node);
         };
+        if (spec.stack() == IpStack.DUAL) {
+            // Consul itself chooses only among public IPv6 addresses.
+            all.put("CONSUL_BIND", "-bind=:: -advertise=" + spec.advertised());
+        }
         return cluster.start(Entrypoint.SCRIPT, spec, all, flags);
     }
 
@@ -562,7 +575,7 @@ public final class Stage implements AutoCloseable {
     public LocalAgent leader() {
         String leader = servers.getFirst().leader().orElseThrow();
         return servers.stream()
-                .filter(agent -> leader.equals(agent.spec().at(8300)))
+                .filter(agent -> leader.equals(agent.spec().raftAddress()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -571,7 +584,7 @@ public final class Stage implements AutoCloseable {
     public LocalAgent follower() {
         String leader = servers.getFirst().leader().orElseThrow();
         return servers.stream()
-                .filter(agent -> !leader.equals(agent.spec().at(8300)))
+                .filter(agent -> !leader.equals(agent.spec().raftAddress()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -599,7 +612,7 @@ public final class Stage implements AutoCloseable {
 
     public boolean areVoters(LocalAgent by, int count) {
         List<String> living =
-                servers.stream().map(agent -> agent.spec().at(8300)).toList();
+                servers.stream().map(agent -> agent.spec().raftAddress()).toList();
         return servers.stream().allMatch(agent -> hasLivingVoters(agent, count, living))
                 && living.containsAll(by.peers());
     }
