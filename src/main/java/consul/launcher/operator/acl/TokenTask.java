@@ -27,8 +27,9 @@ public final class TokenTask implements Task {
 
     private static final Duration QUICK_PAUSE = Duration.ofMillis(500);
 
-    /// A token can vanish again before the launcher has seen it, and the launcher then reports no new [Need].
-    private static final Duration RECHECK_PAUSE = Duration.ofMinutes(1);
+    /// A token can vanish again before the launcher has seen it, and the launcher then reports no new [Need]. So this
+    /// is as short as the interval of the launcher's own check.
+    private static final Duration RECHECK_PAUSE = Duration.ofSeconds(10);
 
     /// Policies are compared regularly, since a restore brings back those of its snapshot without an election.
     private static final Duration COMPARISON_INTERVAL = Duration.ofMinutes(5);
