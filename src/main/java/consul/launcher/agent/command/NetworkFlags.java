@@ -76,16 +76,34 @@ record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnos
             diagnostics.note("-advertise from metadata not passed: Consul advertises its bind address, "
                     + bind.get().by());
             warnIfTagLeadsElsewhere(address.value(), bind.get());
+            warnIfNameMayBeShared(address.value(), bind.get());
             return List.of();
         }
-        // An ECS task needs no warning: ECS never maps the same host port to two tasks.
-        if (isOnBridge() && !agent.variables().ecsTask()) {
-            diagnostics.warn(
-                    "the instance's address " + address.value() + " is on no network interface here, as in a container"
-                            + " on a bridge: that works for only one agent per instance, with its ports published; use"
-                            + " host networking (--network host), or give each agent its own -node= and -advertise=");
+        if (mayShareInstance()) {
+            diagnostics.warn(isNotHere(address.value()) + ", as in a container on a bridge: that works for only one"
+                    + " agent per instance, with its ports published; use host networking (--network host), or give"
+                    + " each agent its own -node= and -advertise=; in an overlay network, set CONSUL_METADATA=none");
         }
         return List.of(Flag.of(address.origin(), "-advertise=" + address.value()));
+    }
+
+    /// False for an ECS task, since ECS never maps the same host port to two tasks.
+    private boolean mayShareInstance() {
+        return isOnBridge() && !agent.variables().ecsTask();
+    }
+
+    private static String isNotHere(String address) {
+        return "the instance's address " + address + " is on no network interface here";
+    }
+
+    /// In an overlay network each agent has its own address, but all agents of an instance get the same name.
+    private void warnIfNameMayBeShared(String address, Setting bind) {
+        boolean isInOverlay = mayShareInstance() && !Addresses.isLoopback(bind.value());
+        if (isInOverlay && !agent.explicit().has(ConsulOption.NODE)) {
+            diagnostics.warn(isNotHere(address) + ", as in an overlay network, but a new agent is named after its"
+                    + " instance: that works for only one agent per instance; set CONSUL_METADATA=none, or give each"
+                    + " agent its own -node=");
+        }
     }
 
     /// A search by tag finds the instance's first private IPv4 address, or its IPv6 addresses.

@@ -329,7 +329,9 @@ class AgentCommandBuilderTest {
             CONSUL_SERVER=true agent -server | neither how many servers to expect nor whom to join is set, so this server never forms a cluster and waits until another agent joins it; set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5, if it is to form one
             # an instance with two interfaces; a container on a bridge outside of ECS
             here=10.0.0.5,10.0.1.5 BOOTSTRAP_EXPECT=3 TAG_KEY=a TAG_VALUE=b agent -server -bind=10.0.1.5 | TAG_KEY and TAG_VALUE lead other agents to 10.0.0.5, the instance's first address, where this server doesn't listen (the argument -bind): bind to that address, or list the servers' addresses in CONSUL_RETRY_JOIN
-            here=127.0.0.1,172.17.0.2 BOOTSTRAP_EXPECT=3 agent -server | the instance's address 10.0.0.5 is on no network interface here, as in a container on a bridge: that works for only one agent per instance, with its ports published; use host networking (--network host), or give each agent its own -node= and -advertise=
+            here=127.0.0.1,172.17.0.2 BOOTSTRAP_EXPECT=3 agent -server | the instance's address 10.0.0.5 is on no network interface here, as in a container on a bridge: that works for only one agent per instance, with its ports published; use host networking (--network host), or give each agent its own -node= and -advertise=; in an overlay network, set CONSUL_METADATA=none
+            here=10.7.0.2 beside=10.7.0.2 agent -bind={{GetPrivateIP}} | the instance's address 10.0.0.5 is on no network interface here, as in a container on a bridge: that works for only one agent per instance, with its ports published; use host networking (--network host), or give each agent its own -node= and -advertise=; in an overlay network, set CONSUL_METADATA=none
+            here=10.7.0.2 beside=10.7.0.2 agent -bind=10.7.0.2 | the instance's address 10.0.0.5 is on no network interface here, as in an overlay network, but a new agent is named after its instance: that works for only one agent per instance; set CONSUL_METADATA=none, or give each agent its own -node=
             network=AWSVPC BOOTSTRAP_EXPECT=3 TAG_KEY=a TAG_VALUE=b agent -server | in awsvpc mode a server has an address of its own, but TAG_KEY and TAG_VALUE lead other agents to its instance's address: use host mode, or put a DNS name of the servers in CONSUL_RETRY_JOIN
             ECS_CONTAINER_METADATA_URI_V4=x agent | -client=0.0.0.0, though whether this task uses host networking isn't known; give -client=127.0.0.1 if it does
             # mistakes in arguments
@@ -391,5 +393,13 @@ class AgentCommandBuilderTest {
     })
     void knowsAClientWithoutServers(boolean alone, String line) {
         assertEquals(alone, Draft.of(line).definition().isAlone());
+    }
+
+    @Test
+    void doesNotWarnAnAgentWithItsOwnNameInAnOverlayNetwork() {
+        assertEquals(
+                List.of(),
+                Draft.of("here=10.7.0.2 beside=10.7.0.2 agent -bind=10.7.0.2 -node=web")
+                        .warnings());
     }
 }
