@@ -17,6 +17,7 @@ import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -73,6 +74,20 @@ final class CloudAutoJoinTest {
         Optional<SearchObstacle> found = search(version, variable, ipv6Only).obstacle(Discovery.NONE);
 
         assertEquals(obstacle, found.map(SearchObstacle::text).orElse(""));
+    }
+
+    /// Some builds of Consul 2 have a go-discover that asks the usual endpoint.
+    @Test
+    void doesNotRelyOnTheDualStackEndpointWithoutIpv4() {
+        var ipv6Only = new Egress(
+                () -> true, endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : Reach.UNREACHABLE);
+
+        Optional<SearchObstacle> found = search("2.0.0", "OTHER", ipv6Only).obstacle(Discovery.NONE);
+
+        assertEquals(
+                Optional.of(
+                        "this Consul may search by tag at ec2.eu-west-1.amazonaws.com, which can't be reached without IPv4"),
+                found.map(SearchObstacle::text));
     }
 
     private static CloudAutoJoin search(String version, String variable, Reach reach) {

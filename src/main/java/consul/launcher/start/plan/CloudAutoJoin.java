@@ -23,13 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
 /// instead.
 ///
 /// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
 /// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set. An earlier Consul asks the usual
-/// endpoint, which has only IPv4.
+/// endpoint, which has only IPv4. So does a later one that was built with go-discover 1.2.
 ///
 /// @param hasRoomForOperator whether an operator may stay beside Consul. One that ends before Consul starts always may
 public record CloudAutoJoin(
@@ -104,10 +105,13 @@ public record CloudAutoJoin(
 
     /// Empty if nothing is in the way of Consul's search.
     public Optional<SearchObstacle> obstacle(Discovery discovery) {
-        return asksDualStack() ? obstacleAtDualStackEndpoint(discovery) : obstacleAtIpv4Endpoint();
+        if (!mayAskDualStack()) {
+            return obstacleAtIpv4Endpoint(CloudAutoJoin::searchesAt);
+        }
+        return obstacleAtDualStackEndpoint(discovery).or(() -> obstacleAtIpv4Endpoint(CloudAutoJoin::maySearchAt));
     }
 
-    private Optional<SearchObstacle> obstacleAtIpv4Endpoint() {
+    private Optional<SearchObstacle> obstacleAtIpv4Endpoint(Function<URI, String> wording) {
         Optional<String> region = region();
         if (region.isEmpty() || !egress.isIpv6Only().getAsBoolean()) {
             return Optional.empty();
@@ -117,7 +121,7 @@ public record CloudAutoJoin(
         if (hasProxy(endpoint) || egress.probe().apply(endpoint) == Reach.CONNECTED) {
             return Optional.empty();
         }
-        return Optional.of(SearchObstacle.slow(searchesAt(endpoint) + ", which can't be reached without IPv4"));
+        return Optional.of(SearchObstacle.slow(wording.apply(endpoint) + ", which can't be reached without IPv4"));
     }
 
     private Optional<SearchObstacle> obstacleAtDualStackEndpoint(Discovery discovery) {
@@ -167,6 +171,10 @@ public record CloudAutoJoin(
         return "this Consul searches by tag at " + endpoint.getHost();
     }
 
+    private static String maySearchAt(URI endpoint) {
+        return "this Consul may search by tag at " + endpoint.getHost();
+    }
+
     private static URI ipv4Endpoint(String region) {
         String domain = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
         return URI.create("https://ec2." + region + "." + domain);
@@ -177,7 +185,7 @@ public record CloudAutoJoin(
         return URI.create("https://ec2." + region + "." + domain);
     }
 
-    private boolean asksDualStack() {
+    private boolean mayAskDualStack() {
         Optional<ConsulVersion> version = ConsulVersion.ask(runner);
         return version.isPresent() && !version.get().isBefore(1, 22);
     }
