@@ -54,8 +54,8 @@ final class OutageEvidence {
         ServerSearch found = search.get();
         nextSearch = clock.instant().plus(SEARCH_INTERVAL);
         found.problems().forEach(log::warn);
-        if (!found.addresses().isEmpty()) {
-            running = found.addresses();
+        if (!found.allAddresses().isEmpty()) {
+            running = found.allAddresses();
         }
     }
 

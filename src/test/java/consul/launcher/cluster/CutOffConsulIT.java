@@ -1,17 +1,16 @@
 package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import consul.launcher.testkit.Command;
+import consul.launcher.testkit.InstanceNetwork;
+import consul.launcher.testkit.InstanceNetwork.Traffic;
+import consul.launcher.testkit.IpStack;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// What `health` makes of a restarted server whose packets to the other voters are dropped, as by a security group.
 /// This class's [#main] plays it in a network namespace.
@@ -27,11 +28,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 final class CutOffConsulIT {
 
-    private static final List<String> ADDRESSES = List.of("127.0.142.1", "127.0.142.2", "127.0.142.3");
-    private static final String OTHERS = "127.0.142.2/31";
-
-    /// Longer than the cluster itself waits, so that its story is told.
-    private static final Duration PATIENCE = Duration.ofMinutes(6);
+    private static final String SUBNET = "127.0.142.";
+    private static final List<String> ADDRESSES = List.of(SUBNET + 11, SUBNET + 12, SUBNET + 13);
 
     private static final String CUT_OFF = "can't reach the other voters";
     private static final String SURVIVOR = "has lost its quorum";
@@ -39,53 +37,48 @@ final class CutOffConsulIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void takesNoTaskOfADeploymentForASurvivorUntilTheOthersAreTerminated() {
-        assertEquals(List.of(CUT_OFF, CUT_OFF, SURVIVOR), inOwnNetwork("deployment"));
+    @ParameterizedTest
+    @EnumSource(names = {"SINGLE", "DUAL"})
+    void takesNoTaskOfADeploymentForASurvivorUntilTheOthersAreTerminated(IpStack stack) {
+        assertEquals(List.of(CUT_OFF, CUT_OFF, SURVIVOR), inOwnNetwork("deployment", stack));
     }
 
     @Test
     void takesATaskForASurvivorIfTheOneBeforeSawTheQuorumEnd() {
-        assertEquals(List.of(SURVIVOR), inOwnNetwork("outage"));
+        assertEquals(List.of(SURVIVOR), inOwnNetwork("outage", IpStack.SINGLE));
     }
 
-    private List<String> inOwnNetwork(String story) {
-        Running.Finished allowed = Command.of("bin/lib/apart", "iptables", "-L").run();
-        assumeTrue(allowed.exitCode() == 0, "this machine allows no firewall in a namespace: " + allowed.stderr());
-        Running.Finished finished = Command.of(
-                        "bin/lib/apart",
-                        Path.of(System.getProperty("java.home"), "bin", "java"),
-                        List.of("-cp", System.getProperty("java.class.path")),
-                        "-Dlauncher.directory=" + Command.LAUNCHER,
-                        List.of(CutOffConsulIT.class.getName(), story, directory))
-                .with("CONSUL_BINARY", RealConsul.find().binary())
-                .run(PATIENCE)
-                .exits(0);
-        return finished.stdout().lines().toList();
+    private List<String> inOwnNetwork(String story, IpStack stack) {
+        return OwnNetwork.run("true", CutOffConsulIT.class, story, directory, stack);
     }
 
     /// Prints what each new task of the first server takes itself for.
     ///
-    /// @param args `deployment` or `outage`, and a directory
+    /// @param args `deployment` or `outage`, a directory, and an [IpStack]
     public static void main(String[] args) {
-        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(Path.of(args[1]), ADDRESSES)) {
-            List<LocalAgent> servers =
-                    ADDRESSES.stream().map(address -> start(cluster, address)).toList();
+        IpStack stack = IpStack.valueOf(args[2]);
+        try (var network = new InstanceNetwork(SUBNET, stack != IpStack.SINGLE);
+                LocalCluster cluster = LocalCluster.ofBuiltLauncher(Path.of(args[1]), ADDRESSES)) {
+            cluster.useNetwork(network);
+            List<LocalAgent> servers = ADDRESSES.stream()
+                    .map(address -> start(cluster, serverAt(address).on(stack)))
+                    .toList();
             LocalAgent first = servers.getFirst();
             List<LocalAgent> others = servers.subList(1, 3);
             first.awaitLog("healthy: the agent works");
             if (args[0].equals("deployment")) {
-                deploy(cluster, first, others);
+                deploy(cluster, network, first, others);
             } else {
-                restartInOutage(cluster, first, others);
+                restartInOutage(cluster, network, first, others);
             }
             others.forEach(LocalAgent::kill);
         }
     }
 
-    private static void deploy(LocalCluster cluster, LocalAgent first, List<LocalAgent> others) {
+    private static void deploy(
+            LocalCluster cluster, InstanceNetwork network, LocalAgent first, List<LocalAgent> others) {
         first.stop();
-        dropPacketsToOthers();
+        network.cutBetween(first.spec().address(), network.everyone(), Traffic.values());
         runTask(cluster);
         runTask(cluster);
 
@@ -97,25 +90,20 @@ final class CutOffConsulIT {
     }
 
     /// The other instances hang, and EC2 says that they run.
-    private static void restartInOutage(LocalCluster cluster, LocalAgent first, List<LocalAgent> others) {
-        dropPacketsToOthers();
+    private static void restartInOutage(
+            LocalCluster cluster, InstanceNetwork network, LocalAgent first, List<LocalAgent> others) {
+        network.cutBetween(first.spec().address(), network.everyone(), Traffic.values());
         others.forEach(LocalAgent::kill);
         LocalCluster.until(first::logTail, () -> Files.exists(first.data().resolve("launcher/quorum-lost")));
         first.kill();
         runTask(cluster);
     }
 
-    /// The two still reach each other.
-    private static void dropPacketsToOthers() {
-        Command.of("iptables", "-A", "INPUT", "-d", OTHERS, "!", "-s", OTHERS, "-j", "DROP")
-                .run()
-                .exits(0);
-    }
-
     private static void runTask(LocalCluster cluster) {
-        Path answer = cluster.agents().getFirst().data().resolve(".launcher-health");
+        LocalAgent first = cluster.agents().getFirst();
+        Path answer = first.data().resolve(".launcher-health");
         Unchecked.delete(answer);
-        LocalAgent task = start(cluster, ADDRESSES.getFirst());
+        LocalAgent task = start(cluster, first.spec());
         LocalCluster.until(task::logTail, () -> Files.exists(answer));
         System.out.println(LocalCluster.value(task::logTail, () -> verdict(cluster.ask(task, "health"))));
         task.kill();
@@ -129,11 +117,14 @@ final class CutOffConsulIT {
         return Optional.of(CUT_OFF).filter(health.stdout()::contains);
     }
 
-    private static LocalAgent start(LocalCluster cluster, String address) {
+    private static LocalAgent.Spec serverAt(String address) {
+        return LocalAgent.Spec.server("i-0b80000000000000" + (ADDRESSES.indexOf(address) + 1), address);
+    }
+
+    private static LocalAgent start(LocalCluster cluster, LocalAgent.Spec spec) {
         Map<String, String> variables = cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", ADDRESSES);
         variables.put("CONSUL_QUORUM_RECOVERY", "off");
-        variables.put("CONSUL_HTTP_ADDR", address + ":8500");
-        String id = "i-0b80000000000000" + (ADDRESSES.indexOf(address) + 1);
-        return cluster.start(LocalAgent.Spec.server(id, address), variables);
+        variables.put("CONSUL_HTTP_ADDR", spec.at(8500));
+        return cluster.start(spec, variables);
     }
 }

@@ -57,7 +57,10 @@ final class OutageEvidenceTest {
 
     private OutageEvidence newTask() {
         return new OutageEvidence(
-                new LauncherFiles(data), () -> new ServerSearch(listed, List.of()), () -> now, new RecordedLog().log());
+                new LauncherFiles(data),
+                () -> new ServerSearch(List.of(), listed, List.of()),
+                () -> now,
+                new RecordedLog().log());
     }
 
     private HealthCheck health(boolean admitted, AgentCondition condition) {

@@ -157,7 +157,7 @@ abstract class WithWatch {
                 new WatchedAgent.Controls(
                         new ConsulPause(supervisor, files, () -> now, log.log()),
                         operators,
-                        () -> new ServerSearch(List.of(), List.of())),
+                        () -> new ServerSearch(List.of(), List.of(), List.of())),
                 new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty()),
                 new WatchedAgent.Stopping(
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),

@@ -63,6 +63,14 @@ public record AgentReport(String name, AgentSelf agent, String leader) {
         return member.id().equals(Optional.of(raftId())) && member.raftAddress().equals(address());
     }
 
+    /// Who has answered. It is the same at each of an agent's addresses. A server on a copy of another's disk has that
+    /// server's raft id, but its own instance or advertised address.
+    public record Author(String name, String raftId, String advertised) {}
+
+    public Author author() {
+        return new Author(name, raftId(), address());
+    }
+
     /// Whether both belong to the same cluster, as far as raft shows: their configurations have a server in common.
     public boolean isRelatedTo(AgentReport other) {
         return knows(other.raftId()) || other.knows(raftId()) || !Collections.disjoint(serverIds(), other.serverIds());

@@ -2,17 +2,34 @@ package consul.launcher.operator.aws;
 
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// An instance as DescribeInstances shows it.
 /// <https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_Instance.html>
 ///
 /// @param id `i-…`
-/// @param address the primary private IPv4 address, else the first IPv6 address; a terminated instance has none
+/// @param addresses its primary private IPv4 address, and then the IPv6 addresses of its primary network interface,
+///     written as Consul writes them. Other interfaces may be those of tasks. A terminated instance has no address
 /// @param group the name of its autoscaling group
 /// @param launches empty if EC2's answer has no valid `launchTime`
 public record Ec2Instance(
-        String id, State state, Optional<String> address, Optional<String> group, Optional<Launches> launches) {
+        String id, State state, List<String> addresses, Optional<String> group, Optional<Launches> launches) {
+
+    public Ec2Instance {
+        addresses = List.copyOf(addresses);
+    }
+
+    /// The address at which it is asked and joined. Its agent may advertise another, so compare by [#isAtAny].
+    public Optional<String> primaryAddress() {
+        return addresses.stream().findFirst();
+    }
+
+    /// Whether one of these addresses, from gossip, raft or EC2, is this instance's.
+    public boolean isAtAny(Set<String> hosts) {
+        return addresses.stream().anyMatch(hosts::contains);
+    }
 
     /// When an instance was launched, by EC2's clock. EC2 counts the start of a stopped instance as a launch.
     ///

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
+import okhttp3.HttpUrl;
 
 /// One page of DescribeInstances.
 record InstancesPage(List<Ec2Instance> instances, String nextToken) {
@@ -20,11 +22,9 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
     private static final String RESERVATIONS = RESPONSE + "/reservationSet";
     private static final String INSTANCE = RESERVATIONS + "/item/instancesSet/item";
     private static final String TAG = INSTANCE + "/tagSet/item";
-    private static final String ATTACH_TIME = INSTANCE + "/networkInterfaceSet/item/attachment/attachTime";
-
-    /// Where an instance has addresses, the preferred one first.
-    private static final List<String> ADDRESSES =
-            List.of("/privateIpAddress", "/ipv6Address", "/networkInterfaceSet/item/ipv6AddressesSet/item/ipv6Address");
+    private static final String INTERFACE = INSTANCE + "/networkInterfaceSet/item";
+    private static final String ATTACH_TIME = INTERFACE + "/attachment/attachTime";
+    private static final String IPV6_ADDRESS = INTERFACE + "/ipv6AddressesSet/item/ipv6Address";
 
     /// Every instance of an autoscaling group has this tag, with the group's name.
     private static final String GROUP = "aws:autoscaling:groupName";
@@ -52,6 +52,9 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
         /// When each network interface of the current instance was attached.
         private final List<Instant> attachTimes = new ArrayList<>();
 
+        private final List<String> ipv6OfCurrentInterface = new ArrayList<>();
+        private final List<String> ipv6OfPrimaryInterface = new ArrayList<>();
+
         private Optional<String> group = Optional.empty();
 
         @Override
@@ -61,6 +64,8 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
                 case RESPONSE + "/nextToken" -> nextToken += text;
                 case TAG -> endTag();
                 case ATTACH_TIME -> timeOf(text).ifPresent(attachTimes::add);
+                case IPV6_ADDRESS -> ipv6OfCurrentInterface.add(text);
+                case INTERFACE -> endInterface();
                 case INSTANCE -> endInstance();
                 default -> texts.putIfAbsent(path, text);
             }
@@ -74,15 +79,24 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
             }
         }
 
+        private void endInterface() {
+            String deviceIndex = take(INTERFACE + "/attachment/deviceIndex");
+            if (deviceIndex.isEmpty() || deviceIndex.equals("0")) {
+                ipv6OfPrimaryInterface.addAll(ipv6OfCurrentInterface);
+            }
+            ipv6OfCurrentInterface.clear();
+        }
+
         private void endInstance() throws XMLStreamException {
             String id = take(INSTANCE + "/instanceId");
             String state = take(INSTANCE + "/instanceState/name");
             if (id.isEmpty() || state.isEmpty()) {
                 throw new XMLStreamException("an instance has no id or no state");
             }
-            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), address(), group, launches()));
+            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), addresses(), group, launches()));
             texts.clear();
             attachTimes.clear();
+            ipv6OfPrimaryInterface.clear();
             group = Optional.empty();
         }
 
@@ -107,14 +121,19 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
             }
         }
 
-        private Optional<String> address() {
-            for (String path : ADDRESSES) {
-                String address = take(INSTANCE + path);
-                if (!address.isEmpty()) {
-                    return Optional.of(address);
-                }
-            }
-            return Optional.empty();
+        private List<String> addresses() {
+            Stream<String> primary = Stream.of(take(INSTANCE + "/privateIpAddress"), take(INSTANCE + "/ipv6Address"));
+            return Stream.concat(primary, ipv6OfPrimaryInterface.stream())
+                    .filter(address -> !address.isEmpty())
+                    .map(Collector::canonical)
+                    .distinct()
+                    .toList();
+        }
+
+        /// An IPv6 address in the form of RFC 5952, which is Consul's. Any other text stays as it is.
+        private static String canonical(String address) {
+            HttpUrl url = HttpUrl.parse("http://[" + address + "]");
+            return url == null ? address : url.host();
         }
 
         private String take(String path) {

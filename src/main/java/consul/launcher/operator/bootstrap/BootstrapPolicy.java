@@ -145,7 +145,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
         List<String> names = new ArrayList<>();
         for (Member member : alive) {
             boolean hasReported = facts.allAnswers().stream().anyMatch(answer -> answer.isFrom(member));
-            if (!hasReported && !passesProbe(member.address(), true)) {
+            if (!hasReported && !passesProbe(List.of(member.address()), true)) {
                 names.add(member.name());
             }
         }
@@ -168,17 +168,17 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     }
 
     private boolean passesProbe(Ec2Instance instance, MemberIndex inGossip) {
-        if (instance.state() != State.RUNNING || instance.address().isEmpty()) {
+        if (instance.state() != State.RUNNING) {
             return false;
         }
-        return passesProbe(instance.address().get(), inGossip.has(instance) || !seesGossip());
+        return passesProbe(instance.addresses(), inGossip.has(instance) || !seesGossip());
     }
 
     /// A server whose HTTP API is closed is left to Consul, which asks each server in gossip for its peers by RPC.
     /// Closed ports identify a client only if gossip can't be read, since a firewall may refuse connections to a
     /// server too.
-    private boolean passesProbe(String address, boolean isInGossip) {
-        return switch (probes.getOrDefault(address, PeerProbe.SILENT)) {
+    private boolean passesProbe(List<String> addresses, boolean isInGossip) {
+        return switch (PeerProbe.at(addresses, probes)) {
             case NO_PEERS -> true;
             case RPC_ONLY -> isInGossip;
             case CLIENT -> !seesGossip();

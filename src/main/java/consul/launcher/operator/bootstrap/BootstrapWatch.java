@@ -7,7 +7,6 @@ import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.time.Durations;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
-import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.bootstrap.BootstrapPolicy.Permit;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,12 +129,16 @@ public final class BootstrapWatch {
 
     /// Probes the servers in gossip and the instances with the tag that have given no report.
     private Map<String, PeerProbe> probe(RecoveryFacts facts) {
+        Set<String> answered = new HashSet<>();
+        facts.allAnswers().forEach(answer -> answered.add(Member.host(answer.address())));
         Set<String> addresses = new TreeSet<>();
         facts.members().stream().filter(Member::isLiveServer).forEach(member -> addresses.add(member.address()));
+        addresses.removeAll(answered);
         if (facts.ec2().tagged() instanceof Instances tagged) {
-            tagged.all().stream().map(Ec2Instance::address).forEach(address -> address.ifPresent(addresses::add));
+            tagged.all().stream()
+                    .filter(instance -> !instance.isAtAny(answered))
+                    .forEach(instance -> instance.primaryAddress().ifPresent(addresses::add));
         }
-        facts.allAnswers().forEach(answer -> addresses.remove(Member.host(answer.address())));
         int port = facts.self().map(BootstrapWatch::rpcPortOf).orElse(RPC_PORT);
         return observer.agents().probe(addresses, port, PROBE_LIMIT);
     }

@@ -63,6 +63,6 @@ final class InstanceRoles {
     }
 
     private PeerProbe probeOf(Ec2Instance instance) {
-        return instance.address().map(probes::get).orElse(PeerProbe.SILENT);
+        return PeerProbe.at(instance.addresses(), probes);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /// The result of one poll of the cluster.
 ///
 /// @param instanceId the id of this EC2 instance; an empty string if it isn't known
-/// @param answers of the other agents: the servers that are alive in gossip, and the agents on the tagged instances
+/// @param answers one of each other agent: the servers that are alive in gossip, and the agents on tagged instances
 /// @param refusals the ACL denials of all agents, the local agent's first
 public record ClusterFacts(
         Instant at,

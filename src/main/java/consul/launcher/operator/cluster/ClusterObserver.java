@@ -14,17 +14,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /// Gathers facts from the local agent, from EC2 and from the other agents. It changes nothing and decides nothing.
 ///
 /// @param instanceId the id of this EC2 instance; an empty string if it isn't known
 public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLookup ec2, InstantSource clock) {
+
+    /// Orders two answers of one agent, so that neither a leader nor an entry is overlooked.
+    private static final Comparator<AgentReport> LEADER_THEN_BEST_LOG = Comparator.comparing(
+                    (AgentReport answer) -> answer.leader().isEmpty())
+            .thenComparing(AgentReport.BEST_LOG_FIRST);
 
     /// How long EC2 and the other agents have to answer. EC2 usually needs well under a second.
     public record Limits(Duration ec2, Duration agents) {
@@ -113,15 +121,27 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
                 refusals.add(new Refusal(others.getOrDefault(address, address), rule));
             }
         });
-        return new ClusterFacts(clock.instant(), instanceId, own, ownRound, answers, refusals);
+        return new ClusterFacts(
+                clock.instant(), instanceId, own, ownRound, oneOfEachOtherAgent(answers, own), refusals);
+    }
+
+    /// An agent answers twice if EC2 and gossip have different addresses of it, as on dual stack. It is asked at both,
+    /// since its API may be open at only one.
+    private static List<AgentReport> oneOfEachOtherAgent(List<AgentReport> answers, LocalAgentAnswers own) {
+        Map<AgentReport.Author, AgentReport> byAuthor = new LinkedHashMap<>();
+        for (AgentReport answer : answers) {
+            byAuthor.merge(answer.author(), answer, BinaryOperator.minBy(LEADER_THEN_BEST_LOG));
+        }
+        own.self().toOptional().ifPresent(self -> byAuthor.remove(self.author()));
+        return List.copyOf(byAuthor.values());
     }
 
     /// The tagged instances and the servers that are alive in gossip, without this one.
     private Map<String, String> namesByAddress(LocalAgentAnswers own, Ec2Answers round) {
         Map<String, String> names = new TreeMap<>();
         for (Ec2Instance instance : instancesOf(round.tagged())) {
-            if (instance.address().isPresent() && !instance.id().equals(instanceId)) {
-                names.put(instance.address().get(), instance.id());
+            if (instance.primaryAddress().isPresent() && !instance.id().equals(instanceId)) {
+                names.put(instance.primaryAddress().get(), instance.id());
             }
         }
         for (Member server : own.servers()) {

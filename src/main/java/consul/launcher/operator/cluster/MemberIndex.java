@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Finds out whether one of a set of gossip members runs on an instance. A member is matched by its name too, since EC2
-/// shows an instance's first address, which may not be the one that its agent advertises.
+/// Finds out whether one of a set of gossip members runs on an instance. A member is matched by its name too, since it
+/// may advertise the address of a second network interface.
 public record MemberIndex(Set<String> namesAndAddresses) {
 
     public static MemberIndex of(List<Member> members) {
@@ -26,7 +26,6 @@ public record MemberIndex(Set<String> namesAndAddresses) {
     }
 
     public boolean has(Ec2Instance instance) {
-        return namesAndAddresses.contains(instance.id())
-                || instance.address().filter(namesAndAddresses::contains).isPresent();
+        return namesAndAddresses.contains(instance.id()) || instance.isAtAny(namesAndAddresses);
     }
 }

@@ -47,7 +47,7 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
         MemberIndex inGossip = MemberIndex.ofAlive(members);
         List<String> addresses = found.all().stream()
                 .filter(instance -> isRunning(instance) && !inGossip.has(instance))
-                .flatMap(instance -> instance.address().stream())
+                .flatMap(instance -> instance.primaryAddress().stream())
                 .toList();
         return without(tagged, outsideOwn(agents.datacenters(addresses, within)));
     }
@@ -63,8 +63,7 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
     }
 
     private static boolean runsAtAny(Ec2Instance instance, Set<String> addresses) {
-        return isRunning(instance)
-                && instance.address().filter(addresses::contains).isPresent();
+        return isRunning(instance) && instance.isAtAny(addresses);
     }
 
     private static boolean isRunning(Ec2Instance instance) {

@@ -82,11 +82,7 @@ public final class AllAccountedFor {
     /// Whether an agent that names no instance, such as one of the official image, has answered at this instance's
     /// address. This counts for the current round only: addresses are reused, so they never prove a death.
     private boolean hasAnsweredWithoutId(Ec2Instance instance) {
-        if (instance.state() != Ec2Instance.State.RUNNING) {
-            return false;
-        }
-        return instance.address().isPresent()
-                && anonymousHosts.contains(instance.address().get());
+        return instance.state() == Ec2Instance.State.RUNNING && instance.isAtAny(anonymousHosts);
     }
 
     /// The servers that are missing although all known instances are accounted for: one that has moved to an unknown

@@ -2,6 +2,7 @@ package consul.launcher.operator.join;
 
 import consul.launcher.common.protocol.Next;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
@@ -11,23 +12,28 @@ import java.util.List;
 public record FindServersTask(ClusterObserver observer) implements Task {
 
     /// One agent that answers is enough, and a whole fleet may carry the tag.
-    private static final int MAX_ADDRESSES = 16;
+    private static final int MAX_INSTANCES = 16;
 
     @Override
     public Next run(Step step) {
-        List<String> addresses = List.of();
+        List<Ec2Instance> up = List.of();
         if (observer.findTaggedInstances() instanceof Instances found) {
-            addresses = addresses(found);
+            up = someThatAreUp(found);
         }
-        step.remember("addresses", addresses);
+        step.remember(
+                "addresses",
+                up.stream().flatMap(it -> it.primaryAddress().stream()).toList());
+        step.remember(
+                "allAddresses",
+                up.stream().flatMap(it -> it.addresses().stream()).toList());
         return new Next.Done();
     }
 
-    private static List<String> addresses(Instances found) {
+    private static List<Ec2Instance> someThatAreUp(Instances found) {
         return found.all().stream()
                 .filter(TagSearch::isUp)
-                .flatMap(instance -> instance.address().stream())
-                .limit(MAX_ADDRESSES)
+                .filter(instance -> instance.primaryAddress().isPresent())
+                .limit(MAX_INSTANCES)
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /// Decides which of the tagged instances an agent is joined to. Pure.
 final class JoinPolicy {
@@ -39,11 +39,11 @@ final class JoinPolicy {
 
     private static boolean isReachable(Ec2Instance instance) {
         return instance.state() == Ec2Instance.State.RUNNING
-                && instance.address().isPresent();
+                && instance.primaryAddress().isPresent();
     }
 
     private static boolean isOwn(Ec2Instance instance, String instanceId, AgentReport self) {
-        return instance.id().equals(instanceId) || instance.address().equals(Optional.of(Member.host(self.address())));
+        return instance.id().equals(instanceId) || instance.isAtAny(Set.of(Member.host(self.address())));
     }
 
     /// Whether a server with raft data may join another server. The leader of another cluster would overwrite this

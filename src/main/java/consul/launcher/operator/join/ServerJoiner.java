@@ -85,7 +85,7 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
             if (observer.clock().instant().isAfter(end)) {
                 break;
             }
-            String address = instance.address().orElseThrow();
+            String address = instance.primaryAddress().orElseThrow();
             String name = instance.id() + " at " + address;
             if (!self.raft().hasNoData() && !isOfThisCluster(address, self)) {
                 failed.put(name, ", is of another cluster or doesn't say");

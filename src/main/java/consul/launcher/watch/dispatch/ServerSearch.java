@@ -17,8 +17,10 @@ import java.util.Optional;
 
 /// The servers' addresses, which a short-lived operator process gets from EC2. Also works before Consul starts.
 ///
+/// @param addresses one of each instance, at which it is asked and joined
+/// @param allAddresses every address of those instances, to compare with one that a server advertises
 /// @param problems for the caller to log; no later operator repeats them
-public record ServerSearch(List<String> addresses, List<String> problems) {
+public record ServerSearch(List<String> addresses, List<String> allAddresses, List<String> problems) {
 
     /// Blocks until the operator has answered or failed.
     public static ServerSearch run(OperatorCommand command, Log log) {
@@ -31,7 +33,8 @@ public record ServerSearch(List<String> addresses, List<String> problems) {
                 operator.awaitEnd();
             }
         } catch (IOException | JsonException e) {
-            return new ServerSearch(List.of(), List.of("the operator can't search for servers: " + e.getMessage()));
+            return new ServerSearch(
+                    List.of(), List.of(), List.of("the operator can't search for servers: " + e.getMessage()));
         }
     }
 
@@ -47,7 +50,10 @@ public record ServerSearch(List<String> addresses, List<String> problems) {
                 problems.add(found.line());
             }
             if (next.get() instanceof Reply reply) {
-                return new ServerSearch(Json.list(reply.notes(), "addresses", Json::text), problems);
+                return new ServerSearch(
+                        Json.list(reply.notes(), "addresses", Json::text),
+                        Json.list(reply.notes(), "allAddresses", Json::text),
+                        problems);
             }
         }
         throw new IOException("it " + operator.awaitEnd());

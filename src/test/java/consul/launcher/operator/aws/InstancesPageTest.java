@@ -91,11 +91,11 @@ final class InstancesPageTest {
                                 new Ec2Instance(
                                         "i-1234567890abcdef0",
                                         Ec2Instance.State.RUNNING,
-                                        Optional.of("10.0.0.12"),
+                                        List.of("10.0.0.12"),
                                         Optional.of("servers"),
                                         Optional.empty()),
                                 Ec2Instances.of("i-2", Ec2Instance.State.TERMINATED, Optional.empty()),
-                                Ec2Instances.of("i-3", Ec2Instance.State.PENDING, Optional.of("2001:db8::1"))),
+                                Ec2Instances.at("i-3", Ec2Instance.State.PENDING, "2001:db8::1", "2001:db8::2")),
                         "abc+/=&"),
                 page(WHOLE));
         assertEquals(
@@ -119,6 +119,27 @@ final class InstancesPageTest {
                         .instances()
                         .getFirst()
                         .state());
+    }
+
+    @Test
+    void readsTheAddressesOfThePrimaryInterfaceAsConsulWritesThem() throws XMLStreamException {
+        String xml = """
+                <DescribeInstancesResponse><reservationSet><item><instancesSet><item>
+                <instanceId>i-1</instanceId><instanceState><name>running</name></instanceState>
+                <networkInterfaceSet>
+                    <item><attachment><deviceIndex>1</deviceIndex></attachment>
+                        <ipv6AddressesSet><item><ipv6Address>2001:db8::99</ipv6Address></item></ipv6AddressesSet></item>
+                    <item><ipv6AddressesSet>
+                        <item><ipv6Address>2001:DB8:0:0:0:0:0:2</ipv6Address></item>
+                        <item><ipv6Address>2001:db8::1</ipv6Address></item>
+                    </ipv6AddressesSet><attachment><deviceIndex>0</deviceIndex></attachment></item>
+                </networkInterfaceSet>
+                <ipv6Address>2001:db8::1</ipv6Address><privateIpAddress>10.0.0.1</privateIpAddress>
+                </item></instancesSet></item></reservationSet></DescribeInstancesResponse>""";
+
+        assertEquals(
+                List.of("10.0.0.1", "2001:db8::1", "2001:db8::2"),
+                page(xml).instances().getFirst().addresses());
     }
 
     /// An instance with one network interface for each of the `attachTimes`.

@@ -71,6 +71,15 @@ final class BootstrapTest {
     }
 
     @Test
+    void bootstrapsAtOnceIfAServerShowsNoPeersOnlyAtItsAdvertisedAddress() {
+        it.hasTwoAddresses = true;
+        it.reports.remove("c");
+        it.probes.put("c", PeerProbe.NO_PEERS);
+
+        assertEquals(0, secondsUntilBootstrap());
+    }
+
+    @Test
     void bootstrapsAsSoonAsTheLastServerHasJoined() {
         Member last = it.members.removeLast();
         InProcessLauncher launcher = it.launcher();

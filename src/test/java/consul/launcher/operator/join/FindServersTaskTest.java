@@ -33,6 +33,10 @@ final class FindServersTaskTest {
     private final FakeAgent agent = new FakeAgent("9", 9);
 
     private List<String> search(TaggedInstances ec2) throws JsonException {
+        return search(ec2, "addresses");
+    }
+
+    private List<String> search(TaggedInstances ec2, String note) throws JsonException {
         Agents agents = new ConsulAgents(agent.open(), _ -> agent.open());
         Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
 
@@ -41,7 +45,7 @@ final class FindServersTaskTest {
         assertEquals(new Next.Done(), next);
         assertEquals(List.of(), agent.asked, "Consul doesn't run yet");
         JsonNode notes = step.reply(next).notes();
-        return Json.list(notes, "addresses", Json::text);
+        return Json.list(notes, note, Json::text);
     }
 
     private static Ec2Instance instance(int number, State state) {
@@ -74,5 +78,14 @@ final class FindServersTaskTest {
         AwsFailure denied = new AwsFailure(AwsFailure.Kind.DENIED, "ec2:DescribeInstances", "denied; allow it");
 
         assertEquals(List.of(), search(() -> denied));
+    }
+
+    @Test
+    void listsOneAddressOfADualStackInstanceToJoinAndBothToCompare() throws JsonException {
+        Instances tagged =
+                new Instances(List.of(Ec2Instances.at("i-00000001", State.RUNNING, "10.0.0.1", "2001:db8::1")));
+
+        assertEquals(List.of("10.0.0.1"), search(() -> tagged));
+        assertEquals(List.of("10.0.0.1", "2001:db8::1"), search(() -> tagged, "allAddresses"));
     }
 }

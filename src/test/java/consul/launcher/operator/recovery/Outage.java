@@ -114,6 +114,9 @@ public class Outage implements InProcessLauncher.World, Agents {
     /// What the agents that give no report show without a token, by letter.
     public final Map<String, PeerProbe> probes = new HashMap<>();
 
+    /// Whether EC2 lists another address before the advertised one. An agent reports at both.
+    public boolean hasTwoAddresses;
+
     public boolean defersBootstrap;
     /// The variables that the bootstrap depends on.
     public final Map<String, String> variables =
@@ -370,12 +373,18 @@ public class Outage implements InProcessLauncher.World, Agents {
     public Map<String, ApiAnswer<AgentReport>> ask(Collection<String> addresses, Duration within) {
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
         for (String letter : List.of("b", "c", "d")) {
-            String host = Member.host(address(letter));
-            if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
-                answers.put(host, answer(letter).map(Outage::withState));
+            for (String host : hostsOf(letter)) {
+                if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
+                    answers.put(host, answer(letter).map(Outage::withState));
+                }
             }
         }
         return answers;
+    }
+
+    private List<String> hostsOf(String letter) {
+        String advertised = Member.host(address(letter));
+        return hasTwoAddresses ? List.of(advertised.replace("10.0.0.", "10.1.0."), advertised) : List.of(advertised);
     }
 
     /// Another server that names itself as the leader is one.
@@ -420,7 +429,7 @@ public class Outage implements InProcessLauncher.World, Agents {
                         .map(it -> new Ec2Instance(
                                 it.getKey(),
                                 it.getValue(),
-                                Optional.of(Member.host(address(it.getKey().substring(9)))),
+                                hostsOf(it.getKey().substring(9)),
                                 Optional.ofNullable(groups.get(it.getKey())),
                                 Optional.ofNullable(launches.get(it.getKey()))))
                         .toList());

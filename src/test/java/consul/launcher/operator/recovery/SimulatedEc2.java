@@ -153,11 +153,10 @@ final class SimulatedEc2 {
                 continue;
             }
             boolean wrong = foreign || server.id.equals(victim) || (victim.equals("*") && server != asker);
-            Optional<String> address =
-                    seen == State.TERMINATED ? Optional.empty() : Optional.of(Member.host(server.address));
+            List<String> addresses = seen == State.TERMINATED ? List.of() : List.of(Member.host(server.address));
             State state = wrong ? State.TERMINATED : seen;
             var launches = new Launches(launchTime(server.launched), launchTime(server.started));
-            var instance = new Ec2Instance(server.id, state, address, GROUP, Optional.of(launches));
+            var instance = new Ec2Instance(server.id, state, addresses, GROUP, Optional.of(launches));
             all.add(instance);
             if (server.tagged && !server.isGoneFor(tagSeconds, now)) {
                 tagged.add(instance);

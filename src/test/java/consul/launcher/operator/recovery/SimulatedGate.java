@@ -51,7 +51,7 @@ final class SimulatedGate {
             return List.of();
         }
         List<String> addresses =
-                found.all().stream().flatMap(it -> it.address().stream()).toList();
+                found.all().stream().flatMap(it -> it.primaryAddress().stream()).toList();
         return agents.ask(addresses, Duration.ZERO).values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
                 .toList();

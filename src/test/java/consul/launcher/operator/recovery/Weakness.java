@@ -110,7 +110,8 @@ enum Weakness {
         return result instanceof Instances found
                 ? new Instances(found.all().stream()
                         .map(it -> isDead(it, server, now)
-                                ? new Ec2Instance(it.id(), State.TERMINATED, it.address(), it.group(), Optional.empty())
+                                ? new Ec2Instance(
+                                        it.id(), State.TERMINATED, it.addresses(), it.group(), Optional.empty())
                                 : it)
                         .toList())
                 : result;
