@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Prerequisite;
@@ -60,6 +61,7 @@ final class PollLoop {
     private final ClientRestarts restarts;
     private final ClientPoll clientPoll;
     private final AgentStateTracker tracker;
+    private final NodeIdMark nodeId;
     private final DeferredBootstrap bootstrap;
 
     private volatile boolean stopped;
@@ -95,7 +97,9 @@ final class PollLoop {
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new AgentStateTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
-        String owner = agent.serverStart().isNewNode() ? agent.profile().instanceId() : "";
+        boolean isNewNode = agent.serverStart().isNewNode();
+        this.nodeId = new NodeIdMark(agent.files(), isNewNode && agent.profile().comparesLogs());
+        String owner = isNewNode ? agent.profile().instanceId() : "";
         this.bootstrap = new DeferredBootstrap(
                 agent.serverStart().defersBootstrap(),
                 owner,
@@ -129,6 +133,7 @@ final class PollLoop {
 
     private void poll() {
         attempt(agent.controls().pause()::retryFailedStart);
+        attempt(nodeId::poll);
         attempt(this::pollAgent);
         attempt(termination::poll);
         attempt(this::actOnAgentState);

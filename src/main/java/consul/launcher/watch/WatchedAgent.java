@@ -51,7 +51,7 @@ public record WatchedAgent(
     /// @param temporaryDirectory Consul's `TMPDIR`
     public record Stopping(LeaveSignals leaveSignals, Optional<TerminationNotices> notices, Path temporaryDirectory) {}
 
-    /// @param isNewNode whether the server started without data, with a deferred bootstrap and a random node id
+    /// @param isNewNode whether the server started without data, and gets a random node id
     /// @param defersBootstrap whether the server was started so that it can join a cluster, but not bootstrap one
     /// @param awaitsRestore whether the server is new, and a snapshot may still be restored into its cluster
     public record ServerStart(boolean isNewNode, boolean defersBootstrap, boolean awaitsRestore) {}

@@ -19,6 +19,10 @@ public final class LauncherFiles {
 
     public static final String LEDGER = "launcher/ledger";
 
+    /// A second copy of the ledger's time at which the raft log was complete. Only this copy counts, since the ledger
+    /// may come from a release up to 0.2.0, in which that time may be wrong.
+    public static final String LEDGER_COMPLETE = LEDGER + ".complete";
+
     /// The file that releases up to 0.2.0 wrote instead of the [CaughtUpMark].
     private static final String EARLIER_CONTACT = "launcher/complete";
 
@@ -45,8 +49,6 @@ public final class LauncherFiles {
 
     private static final Pattern UNFINISHED_COPY =
             Pattern.compile("(" + BEFORE_OUTAGE + "|" + backup("[0-9a-f]+") + ")" + Pattern.quote(UNFINISHED));
-
-    private static final String NODE_ID = "node-id";
 
     private static final String PEERS = "raft/peers.json";
 
@@ -132,15 +134,6 @@ public final class LauncherFiles {
         } catch (DamagedFileException e) {
             return "";
         }
-    }
-
-    /// When this raft id was generated, which is when Consul wrote the file `node-id`. Empty if the id isn't from that
-    /// file, as with `-node-id`.
-    public Optional<Instant> idMadeAt(String raftId) throws IOException {
-        if (!readOrEmpty(NODE_ID).strip().equalsIgnoreCase(raftId)) {
-            return Optional.empty();
-        }
-        return Optional.of(files.writtenAt(NODE_ID));
     }
 
     /// Marks the data as this instance's, unless it belongs to an instance already.

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
@@ -160,7 +161,7 @@ public final class RecoveryEvidence {
             return;
         }
         if (own.self() instanceof ApiAnswer.Ok(AgentReport self) && self.knows(self.raftId())) {
-            Optional<Instant> made = files.idMadeAt(self.raftId());
+            Optional<Instant> made = NodeIdMark.madeAt(files, self.raftId());
             if (made.isPresent() && !made.get().isAfter(observer.clock().instant())) {
                 ledger.set(ledger.get().complete(made.get()));
             }

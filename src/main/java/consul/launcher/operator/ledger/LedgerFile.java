@@ -13,10 +13,6 @@ public final class LedgerFile {
 
     private static final String SET_ASIDE = LauncherFiles.LEDGER + ".unreadable";
 
-    /// A second copy of [RecoveryLedger#completeAt]. Only this copy counts, since the ledger may come from a release up
-    /// to 0.2.0, in which that time may be wrong.
-    private static final String COMPLETE = LauncherFiles.LEDGER + ".complete";
-
     private final LauncherFiles files;
     private final Log log;
 
@@ -38,7 +34,7 @@ public final class LedgerFile {
     public void load(Instant now) throws IOException {
         try {
             ledger = read(files);
-            set(ledger.withCompleteAt(files.time(COMPLETE)).asOf(now));
+            set(ledger.withCompleteAt(files.time(LauncherFiles.LEDGER_COMPLETE)).asOf(now));
         } catch (DamagedFileException e) {
             files.files().rename(LauncherFiles.LEDGER, SET_ASIDE);
             log.warn("the proofs of death in " + files.path(LauncherFiles.LEDGER) + " can't be read (" + e.getMessage()
@@ -73,9 +69,9 @@ public final class LedgerFile {
     private void saveCompleteAt() throws IOException {
         Optional<Instant> time = ledger.completeAt();
         if (time.isEmpty()) {
-            files.delete(COMPLETE);
-        } else if (!time.equals(files.time(COMPLETE))) {
-            files.write(COMPLETE, time.get() + "\n");
+            files.delete(LauncherFiles.LEDGER_COMPLETE);
+        } else if (!time.equals(files.time(LauncherFiles.LEDGER_COMPLETE))) {
+            files.write(LauncherFiles.LEDGER_COMPLETE, time.get() + "\n");
         }
     }
 

@@ -81,7 +81,7 @@ final class AgentWatchFactory {
         this.settings = context.settings().with(plan.discovery().implied());
         this.log = context.log();
         this.data = plan.dataDirectory();
-        this.isNewNode = plan.defersBootstrap() && NewNode.isOne(ExplicitSettings.of(plan.agentArguments()), data);
+        this.isNewNode = role == AgentRole.SERVER && NewNode.isOne(ExplicitSettings.of(plan.agentArguments()), data);
     }
 
     AgentWatch create(ReadyFile readyFile, Optional<HealthFile> healthFile) {

@@ -35,6 +35,7 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
     /// Call for a server without raft data. What was recorded about an earlier raft log doesn't apply to the next one.
     public void forgetEarlierLog() throws IOException {
         files.delete(CaughtUpMark.FILE);
+        files.delete(LauncherFiles.LEDGER_COMPLETE);
         files.delete(OTHER_CLUSTER);
         MarkFile.diverged(files).delete();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
@@ -55,6 +56,9 @@ public final class InProcessLauncher {
         /// Whether the launcher has started Consul so that it only joins.
         boolean defersBootstrap();
 
+        /// Whether Consul generates a random node id at this start.
+        boolean isNewNode();
+
         /// Where the instance is in its life, as the metadata service tells it.
         default Timed<AgentState.Instance> lifecycle() {
             return new Timed<>(AgentState.Instance.RUNNING, Instant.EPOCH);
@@ -84,6 +88,7 @@ public final class InProcessLauncher {
     private final Log log;
     private final AgentStateTracker tracker;
     private final ConsulPause pause;
+    private final NodeIdMark nodeId;
     private final DeferredBootstrap bootstrap;
     private final DutySchedule agenda = new DutySchedule();
     private @Nullable Operator operator;
@@ -102,6 +107,7 @@ public final class InProcessLauncher {
         LauncherFiles files = process.files(world.disk());
         this.tracker = new AgentStateTracker(profile, process.connect(Agents.class, agents), files, world, log);
         this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, world, log);
+        this.nodeId = new NodeIdMark(files, world.isNewNode());
         String owner = world.defersBootstrap() ? instanceId : "";
         this.bootstrap = new DeferredBootstrap(
                 world.defersBootstrap(), owner, process.connect(Agents.class, agents), pause, files, log);
@@ -125,6 +131,7 @@ public final class InProcessLauncher {
         }
         try {
             pause.retryFailedStart();
+            nodeId.poll();
             if (!pause.isPaused()) {
                 tracker.update(status);
             }

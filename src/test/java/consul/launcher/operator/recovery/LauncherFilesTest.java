@@ -518,18 +518,6 @@ final class LauncherFilesTest {
         apply(CLOCK);
     }
 
-    // ---- the raft id
-
-    @ParameterizedTest
-    @CsvSource({"A1-b2, true", "other, false"})
-    void knowsWhenItsRaftIdWasMadeUp(String written, boolean isOwn) throws IOException {
-        Path file = Files.writeString(data.resolve("node-id"), written);
-        Instant made = Instant.parse("2026-11-22T12:00:00Z");
-        Files.setLastModifiedTime(file, FileTime.from(made));
-
-        assertEquals(Optional.of(made).filter(_ -> isOwn), files.idMadeAt("a1-b2"));
-    }
-
     // ---- damaged files
 
     @Test

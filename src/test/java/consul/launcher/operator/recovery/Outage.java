@@ -118,6 +118,7 @@ public class Outage implements InProcessLauncher.World, Agents {
     public boolean hasTwoAddresses;
 
     public boolean defersBootstrap;
+    boolean isNewNode;
     /// The variables that the bootstrap depends on.
     public final Map<String, String> variables =
             new HashMap<>(Map.of("BOOTSTRAP_EXPECT", "3", "CONSUL_LAUNCH_HOOK", "launch"));
@@ -215,6 +216,11 @@ public class Outage implements InProcessLauncher.World, Agents {
     @Override
     public BootstrapPolicy.Goal goal() {
         return BootstrapPolicy.Goal.of(Settings.read(new Environment(variables)));
+    }
+
+    @Override
+    public boolean isNewNode() {
+        return isNewNode;
     }
 
     @Override

@@ -14,6 +14,7 @@ import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.AgentStateTracker;
+import consul.launcher.watch.health.ServerStartRule;
 import consul.launcher.watch.health.Timed;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,5 +106,16 @@ final class OwnLogTest {
 
         assertEquals(Optional.empty(), ledger.get().completeAt());
         assertEquals(Optional.empty(), completeAt(new AgentStateTracker(SERVER, it, it.files, it, it.log)));
+    }
+
+    @Test
+    void forgetsWhenAnEarlierLogWasCompleteIfOnlyTheRaftDirectoryIsEmptied() throws IOException {
+        it.calm(it.launcher());
+
+        new ServerStartRule(it.files, it).forgetEarlierLog();
+
+        LedgerFile ledger = new LedgerFile(it.files, it.log);
+        ledger.load(it.now);
+        assertEquals(Optional.empty(), ledger.get().completeAt());
     }
 }

@@ -97,6 +97,7 @@ final class QuorumTaskTest {
         it.raft("a", Scene.raft(2, 100, named ? new RaftServer[] {others[0], others[1], server("a", false)} : others));
         it.disk.texts.put("node-id", id("a"));
         it.disk.idMade = it.now;
+        it.isNewNode = true;
         InProcessLauncher launcher = it.launcher();
         it.poll(launcher, 1);
         it.lose();
@@ -105,10 +106,22 @@ final class QuorumTaskTest {
         assertEquals(!named, it.said.has("this server's log was never known to be complete"), it.said::toString);
     }
 
+    /// After `cp -r`, or with `disable_host_node_id=false` on an emptied disk, the file is younger than the id.
+    @Test
+    void statesNoBoundByTheTimeOfANodeIdThatItDidNotSeeMade() {
+        it.disk.texts.put("launcher/owner", Scene.instance("a"));
+
+        it.poll(launcherThatNeverSeesALeader(), 120);
+
+        assertEquals(List.of(), it.did);
+        it.said.assertHas("this server's log was never known to be complete");
+    }
+
     /// The leader was lost before the launcher's next poll.
     @Test
     void recoversANewcomerWhoseLauncherNeverSawALeader() {
         it.defersBootstrap = true;
+        it.isNewNode = true;
 
         assertRecovers(launcherThatNeverSeesALeader());
         assertEquals("i-0000000a\n", it.read("launcher/owner"));

@@ -239,6 +239,11 @@ final class SimulatedLauncher {
         }
 
         @Override
+        public boolean isNewNode() {
+            return server.disk.begun == SimulatedDisk.Entry.NEVER;
+        }
+
+        @Override
         public boolean defersBootstrap() {
             return defersBootstrap;
         }
