@@ -15,6 +15,10 @@ final class Containers implements AutoCloseable {
     private static final String READ_KILLS =
             "cd /sys/fs/cgroup; cat memory.events memory/memory.oom_control | sed -n 's/^oom_kill //p'";
 
+    /// The bytes that each process has read from disk, with those of its children that have ended. Cgroup v1 counts
+    /// them only for a disk that is throttled.
+    private static final String READ_BYTES = "cat /proc/[0-9]*/io | sed -n 's/^read_bytes: //p'";
+
     record Container(String id, int megabytes) {
 
         String log() {
@@ -29,6 +33,10 @@ final class Containers implements AutoCloseable {
 
         int killedForMemory() {
             return Integer.parseInt(shell(READ_KILLS));
+        }
+
+        long readBytes() {
+            return shell(READ_BYTES).lines().mapToLong(Long::parseLong).sum();
         }
 
         void kill() {

@@ -50,7 +50,7 @@ public final class Main {
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
             System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of an hour");
             System.err.println(
-                    "  limits   containers with the examples' memory limits, and with small ones; 15 minutes");
+                    "  limits   containers with the examples' memory limits, and with small ones; 25 minutes");
             System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
             System.err.println("  join     until a client that starts before its servers can write; five minutes");
@@ -65,9 +65,7 @@ public final class Main {
             String text = switch (part) {
                 case "start" -> new Starts(launcher, consul, directory).measure(rounds);
                 case "memory" -> Memory.measure(launcher, consul, directory, idle);
-                case "limits" ->
-                    Limits.measure(IMAGE) + "\n"
-                            + new SmallLimits(IMAGE, consul, Path.of(args[2]), directory).measure();
+                case "limits" -> limits(new SmallLimits(IMAGE, consul, Path.of(args[2]), directory));
                 case "scale" -> new Scale(launcher, directory).measure();
                 case "join" -> new FirstWrite(launcher, consul, directory).measure(Math.min(rounds, MAX_JOIN_ROUNDS));
                 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
@@ -85,6 +83,10 @@ public final class Main {
         String drills = Files.readString(document.resolveSibling("figures.md"));
         Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), drills));
         System.exit(0);
+    }
+
+    private static String limits(SmallLimits small) {
+        return String.join("\n", Limits.measure(IMAGE), small.measure(), new SlowDisk(small).measure());
     }
 
     /// Up to the next heading.

@@ -41,7 +41,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     private static final Duration READ_PAUSE = Duration.ofMillis(250);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(10);
-    private static final Executor OWN_THREAD = task -> Thread.ofVirtual().start(task);
+    static final Executor OWN_THREAD = task -> Thread.ofVirtual().start(task);
 
     /// Copies the image's launcher, Consul and the script to a directory, and drops the copies from the page cache.
     /// A page counts only towards the limit of the container that reads it first, so no file may be shared.
@@ -58,10 +58,6 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
             find "$copy" -type f -exec sync {} +
             find "$copy" -type f -size +100k -exec dd if={} iflag=nocache count=0 status=none ';'
             """;
-
-    /// The bytes that each process has read from disk, with those of its children that have ended. Cgroup v1 counts
-    /// them only for a disk that is throttled.
-    private static final String READ_BYTES = "cat /proc/[0-9]*/io | sed -n 's/^read_bytes: //p'";
 
     private static final String HEALTH_CHECKS =
             "while :; do consul-launcher health; sleep " + HEALTH_INTERVAL.toSeconds() + "; done";
@@ -193,23 +189,23 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
         }
     }
 
-    private static void launch(Ec2Mock ec2, String address, String role) {
+    static void launch(Ec2Mock ec2, String address, String role) {
         ec2.command("launch", "id=" + instanceId(address) + ",address=" + address + ",tag:Role=" + role);
     }
 
-    private static String instanceId(String address) {
+    static String instanceId(String address) {
         return "i-0bc000000000000" + address.substring(address.lastIndexOf('.') + 1);
     }
 
-    private static String joinTag(String role) {
+    static String joinTag(String role) {
         return "-retry-join=provider=aws region=eu-central-1 tag_key=Role tag_value=" + role;
     }
 
-    private Path copyOfPrograms(String address) {
+    Path copyOfPrograms(String address) {
         return directory.resolve("programs-" + address);
     }
 
-    private void copyPrograms(String address) {
+    void copyPrograms(String address) {
         Path script = root.resolve("bin/lib/image/stand-in/docker-entrypoint.sh");
         Command.of("sh", "-ec", COPY_PROGRAMS, "sh", image, copyOfPrograms(address), consul.binary(), script)
                 .run()
@@ -217,6 +213,23 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     }
 
     private Container start(Containers containers, Ec2Mock ec2, Run run, String address, List<String> flags) {
+        List<String> command = new ArrayList<>(
+                run.way() == Way.SCRIPT
+                        ? List.of("dumb-init", "sh", "/copy/script", "agent", "-node=" + instanceId(address))
+                        : List.of("consul-launcher", "run", "agent"));
+        command.addAll(flags);
+        Map<String, String> variables = variables(ec2, address);
+        variables.put("CONSUL_LAUNCHER_MODE", run.way().mode);
+        return containers.start(run.megabytes(), variables, mountOfPrograms(address), command);
+    }
+
+    /// The options of `docker run` for a container that runs its own copies.
+    List<String> mountOfPrograms(String address) {
+        return List.of("--entrypoint=", "--volume=" + copyOfPrograms(address) + ":/copy:ro");
+    }
+
+    /// The variables of such a container, in a map that may be changed.
+    static Map<String, String> variables(Ec2Mock ec2, String address) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "AWS_EC2_METADATA_SERVICE_ENDPOINT",
                 ec2.endpoint(address),
@@ -233,19 +246,11 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
                 "CONSUL_BIND",
                 "-bind=" + address,
                 "CONSUL_CLIENT",
-                "-client=" + address,
-                "CONSUL_LAUNCHER_MODE",
-                run.way().mode));
+                "-client=" + address));
         // With one user for all processes, each can read the others' counters.
         variables.put("CONSUL_DISABLE_PERM_MGMT", "1");
         variables.put("PATH", "/copy:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
-        List<String> options = List.of("--entrypoint=", "--volume=" + copyOfPrograms(address) + ":/copy:ro");
-        List<String> command = new ArrayList<>(
-                run.way() == Way.SCRIPT
-                        ? List.of("dumb-init", "sh", "/copy/script", "agent", "-node=" + instanceId(address))
-                        : List.of("consul-launcher", "run", "agent"));
-        command.addAll(flags);
-        return containers.start(run.megabytes(), variables, options, command);
+        return variables;
     }
 
     /// An answer that fails counts as the longest wait.
@@ -253,7 +258,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
         long readBefore = readBytes(container);
         long start = System.nanoTime();
         if (way != Way.SCRIPT) {
-            Containers.docker("exec", "--detach", container.id(), "sh", "-c", HEALTH_CHECKS);
+            startHealthChecks(container);
         }
         long slowest = 0;
         while (System.nanoTime() - start < WINDOW.toNanos()) {
@@ -265,7 +270,11 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
         return new Figures((readBytes(container) - readBefore) >> 20, slowest / 1e6, container.killedForMemory());
     }
 
-    private static void pause() {
+    static void startHealthChecks(Container container) {
+        Containers.docker("exec", "--detach", container.id(), "sh", "-c", HEALTH_CHECKS);
+    }
+
+    static void pause() {
         try {
             Thread.sleep(READ_PAUSE);
         } catch (InterruptedException e) {
@@ -275,8 +284,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     }
 
     private static long readBytes(Container container) {
-        long bytes =
-                container.shell(READ_BYTES).lines().mapToLong(Long::parseLong).sum();
+        long bytes = container.readBytes();
         if (bytes == 0) {
             throw new IllegalStateException(
                     "the container has read nothing from a disk: set TMPDIR to a directory on one");
@@ -285,7 +293,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     }
 
     /// The agent's answer; an empty string if the request fails.
-    private static String get(String address, String path) {
+    static String get(String address, String path) {
         try {
             var connection = (HttpURLConnection)
                     URI.create("http://" + address + ":8500" + path).toURL().openConnection(Proxy.NO_PROXY);
