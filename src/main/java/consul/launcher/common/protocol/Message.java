@@ -39,6 +39,9 @@ public sealed interface Message {
     ///     fault
     record FaultReport(String topic, String fault, String line) implements Message {
 
+        /// What the line says of a request to AWS that has timed out.
+        public static final String TIMED_OUT = "no answer in time";
+
         /// Warns of a new fault, and logs when a topic's faults are fixed.
         public void logIfNew(Log log) {
             if (fault.isEmpty()) {

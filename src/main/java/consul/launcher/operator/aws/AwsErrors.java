@@ -1,5 +1,6 @@
 package consul.launcher.operator.aws;
 
+import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
 import java.io.IOException;
@@ -66,7 +67,7 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
     AwsException unanswered(Exception exception, int attempts) {
         String cause = reason(exception);
         if (isCausedBy(exception, InterruptedIOException.class)) {
-            cause = "no answer in time";
+            cause = FaultReport.TIMED_OUT;
         } else if (isCausedBy(exception, UnknownHostException.class)) {
             cause = "unknown host " + cause;
         }

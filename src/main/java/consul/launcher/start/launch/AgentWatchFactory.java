@@ -37,7 +37,9 @@ import consul.launcher.watch.WatchedAgent;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Dispatcher;
 import consul.launcher.watch.dispatch.OperatorCommand;
+import consul.launcher.watch.dispatch.OperatorRoom;
 import consul.launcher.watch.dispatch.ServerSearch;
+import consul.launcher.watch.dispatch.ThrashingGuard;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
 import consul.launcher.watch.protection.FaultFile;
@@ -59,9 +61,6 @@ import java.util.function.Consumer;
 final class AgentWatchFactory {
 
     private static final Duration API_TIMEOUT = Duration.ofSeconds(3);
-
-    /// Long enough for the operator to end after each step, so that Consul has the memory to itself most of the time.
-    private static final Duration REST_UNDER_SMALL_LIMIT = Duration.ofSeconds(45);
 
     private final LaunchPlan plan;
     private final JoinRenewal joins;
@@ -104,10 +103,12 @@ final class AgentWatchFactory {
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         OperatorCommand operator = operatorCommand(location, identity, clock);
-        Duration rest = plan.hasRoomForOperator() ? Duration.ZERO : REST_UNDER_SMALL_LIMIT;
+        OperatorRoom room = plan.hasRoomForOperator()
+                ? OperatorRoom.ENOUGH
+                : OperatorRoom.small(ThrashingGuard.of(context.proc(), client));
         var controls = new WatchedAgent.Controls(
                 pause,
-                new Dispatcher(operator, rest, pause, observations, clock, log),
+                new Dispatcher(operator, room, pause, observations, clock, log),
                 () -> ServerSearch.run(operator, log));
         var reporting = new WatchedAgent.Reporting(
                 features(), observations, healthFile, protections.flatMap(it -> statusLine(client, files, it)));

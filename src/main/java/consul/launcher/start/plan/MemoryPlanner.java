@@ -33,7 +33,7 @@ record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discove
     /// The least limit for Consul, the launcher and the operator, by `bin/bench limits`.
     private static final int WITH_OPERATOR_MIB = 192;
 
-    /// The least limit at which a client answers quickly while a small operator makes one search.
+    /// The least limit at which a small operator can make one search, if the programs are cached or the disk is fast.
     private static final int WITH_SEARCH_MIB = 128;
 
     /// The least limit at which Consul answers quickly beside the launcher.

@@ -11,6 +11,7 @@ import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.watch.health.AgentState;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class Dispatcher implements Operators {
     private static final String START_CONSUL = "have Consul started again";
 
     private final OperatorCommand command;
-    private final Duration rest;
+    private final OperatorRoom room;
     private final OperatorLimits limits;
     private final ConsulPause consul;
     private final Consumer<Observation> observations;
@@ -40,28 +41,29 @@ public final class Dispatcher implements Operators {
     /// Whether the current operator was told to end. No new operator is started until it has ended.
     private boolean dismissed;
     private boolean closed;
+    /// The end of the pause after thrashing. The schedule would forget it when a stalled Consul interrupts the need.
+    private Instant earliestStart = Instant.MIN;
 
-    /// @param rest is added to each pause between two steps of a duty
     public Dispatcher(
             OperatorCommand command,
-            Duration rest,
+            OperatorRoom room,
             ConsulPause consul,
             Consumer<Observation> observations,
             InstantSource clock,
             Log log) {
-        this(command, rest, OperatorLimits.DEFAULT, consul, observations, clock, log);
+        this(command, room, OperatorLimits.DEFAULT, consul, observations, clock, log);
     }
 
     Dispatcher(
             OperatorCommand command,
-            Duration rest,
+            OperatorRoom room,
             OperatorLimits limits,
             ConsulPause consul,
             Consumer<Observation> observations,
             InstantSource clock,
             Log log) {
         this.command = command;
-        this.rest = rest;
+        this.room = room;
         this.limits = limits;
         this.consul = consul;
         this.observations = observations;
@@ -71,7 +73,7 @@ public final class Dispatcher implements Operators {
 
     @Override
     public synchronized void update(Map<Duty, Need> needs, AgentState agentState) {
-        if (closed || dismissed) {
+        if (closed || dismissed || clock.instant().isBefore(earliestStart)) {
             return;
         }
         List<Call> calls = schedule.takeDue(needs, agentState);
@@ -138,6 +140,7 @@ public final class Dispatcher implements Operators {
     private OperatorProcess runningOperator() throws IOException {
         if (operator == null) {
             OperatorProcess started = OperatorProcess.start(command, limits.silence(), log);
+            room.guard().ifPresent(started::killWhenThrashing);
             started.startThread("operator-messages", () -> serve(started));
             operator = started;
         }
@@ -164,7 +167,8 @@ public final class Dispatcher implements Operators {
                 process.fulfilled(stepOf(reply.duty()));
                 replied(reply);
             }
-            case Message.FaultReport report -> report.logIfNew(log);
+            case Message.FaultReport report ->
+                room.explain(report, process.pid()).logIfNew(log);
             case Message.Observed(Observation seen) -> observations.accept(seen);
             case Message.StopConsul _ -> process.send(stopConsul(process));
             case Message.StartConsul(String plan) -> process.send(startConsul(plan, process));
@@ -207,7 +211,7 @@ public final class Dispatcher implements Operators {
     }
 
     private synchronized void replied(Reply reply) {
-        schedule.replied(reply, clock.instant().plus(rest));
+        schedule.replied(reply, clock.instant().plus(room.rest()));
     }
 
     /// Waits for the operator's exit first, so that it can't write any file while its recovery plan is withdrawn.
@@ -218,7 +222,7 @@ public final class Dispatcher implements Operators {
                 consul.operatorEnded();
             }
         } finally {
-            ended(how);
+            ended(how, process.hasThrashed());
         }
     }
 
@@ -226,17 +230,22 @@ public final class Dispatcher implements Operators {
         return closed;
     }
 
-    private synchronized void ended(String how) {
+    private synchronized void ended(String how, boolean hasThrashed) {
         boolean wasExpected = dismissed || closed;
         operator = null;
         dismissed = false;
-        if (!wasExpected) {
+        if (hasThrashed && !closed) {
+            schedule.operatorFailed(clock.instant());
+            earliestStart = clock.instant().plus(OperatorRoom.PAUSE_AFTER_THRASHING);
+            log.warn(ThrashingGuard.warningAfterKill(OperatorRoom.PAUSE_AFTER_THRASHING));
+        } else if (!wasExpected) {
             failed(how);
         }
     }
 
     private void failed(String how) {
-        Duration pause = schedule.operatorFailed(clock.instant().plus(rest)).plus(rest);
+        Duration pause =
+                schedule.operatorFailed(clock.instant().plus(room.rest())).plus(room.rest());
         log.warn("the operator " + how + ": its work is tried again in " + pause.toSeconds() + " s");
     }
 

@@ -13,12 +13,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /// A running operator. It is killed if it misses a deadline, and if the launcher dies.
 final class OperatorProcess {
 
     private static final String HEARTBEAT = "send a heartbeat";
+    private static final Duration THRASHING_INTERVAL = Duration.ofMillis(250);
 
     /// @param due in the time of `System.nanoTime()`
     private record Deadline(Duration limit, long due) {}
@@ -32,6 +32,7 @@ final class OperatorProcess {
     private final Map<String, Deadline> deadlines = new ConcurrentHashMap<>();
 
     private volatile String killedFor = "";
+    private volatile boolean hasThrashed;
 
     private OperatorProcess(Child child, Duration longestSilence, Log log) {
         this.child = child;
@@ -112,10 +113,34 @@ final class OperatorProcess {
         return killedFor.isEmpty() ? "ended with exit code " + exitCode : "was killed, since it " + killedFor;
     }
 
+    /// Watches in a thread of its own, since the guard waits for Consul.
+    void killWhenThrashing(ThrashingGuard guard) {
+        startThread("operator-memory", () -> repeatUntilExit(THRASHING_INTERVAL, () -> killIfThrashing(guard)));
+    }
+
+    long pid() {
+        return child.process().pid();
+    }
+
+    boolean hasThrashed() {
+        return hasThrashed;
+    }
+
+    private void killIfThrashing(ThrashingGuard guard) {
+        if (guard.isThrashing(pid())) {
+            hasThrashed = true;
+            kill();
+        }
+    }
+
     private void enforceDeadlines() {
+        repeatUntilExit(Duration.ofSeconds(1), () -> deadlines.forEach(this::enforce));
+    }
+
+    private void repeatUntilExit(Duration pause, Runnable check) {
         try {
-            while (!child.process().waitFor(1, TimeUnit.SECONDS)) {
-                deadlines.forEach(this::enforce);
+            while (!child.process().waitFor(pause)) {
+                check.run();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package consul.launcher.watch.dispatch;
 
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.common.protocol.Duty;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The dispatcher with a shell script as its operator.
@@ -57,6 +59,7 @@ final class DispatcherProcessIT {
 
     private final RecordedLog log = new RecordedLog();
     private volatile Instant now = Instant.EPOCH;
+    private OperatorRoom room = OperatorRoom.ENOUGH;
     private RecordedConsul consul;
     private Dispatcher dispatcher;
 
@@ -144,6 +147,62 @@ final class DispatcherProcessIT {
         pollUntil("the operator's end", this::isOperatorGone);
     }
 
+    @Test
+    void killsAThrashingOperatorAndNamesTheMemory() {
+        runUntilKilledForThrashing();
+
+        assertTrue(isOperatorGone());
+        log.assertHas("160 MiB");
+        assertEquals(0, log.count("exit code"));
+    }
+
+    @Test
+    void keepsThePauseAfterThrashingWhenTheNeedIsInterrupted() {
+        runUntilKilledForThrashing();
+
+        now = Instant.EPOCH.plus(OperatorRoom.PAUSE_AFTER_THRASHING).minusSeconds(1);
+        poll(Map.of());
+        poll(NEEDS);
+
+        assertFalse(dispatcher.awaitsFirstTry(Duty.QUORUM));
+    }
+
+    @Test
+    void startsAnotherOperatorAfterThePauseForThrashing() {
+        runUntilKilledForThrashing();
+
+        now = Instant.EPOCH.plus(OperatorRoom.PAUSE_AFTER_THRASHING);
+
+        pollUntil("a second operator", () -> pids().size() == 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3000, no answer in time, too little memory",
+        "300, no answer in time, no answer in time",
+        "3000, EC2 denies it, EC2 denies it"
+    })
+    void blamesTheMemoryOnlyForATimeoutAfterMuchRereading(long mebibytes, String reported, String logged) {
+        room = OperatorRoom.small(new ThrashingGuard(data, () -> false));
+        run("""
+                mkdir $$; echo 'read_bytes: %d' >$$/io
+                echo '{"type":"FaultReport","topic":"search","fault":"any","line":"%s"}'
+                reply; read -r end
+                """.formatted(mebibytes << 20, reported), PATIENT);
+
+        pollUntil("the reply", () -> dispatcher.isDone(Duty.QUORUM));
+        log.assertHas(logged);
+    }
+
+    @Test
+    void doesNotBlameTheMemoryForACrashUnderASmallLimit() {
+        room = OperatorRoom.small(new ThrashingGuard(data, () -> true));
+        run("exit 1", PATIENT);
+
+        pollUntil("the usual pause", () -> log.has("tried again in 47 s"));
+        assertEquals(0, log.count("memory"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"/bin/false", "/no/such/program", "no\0program"})
     void restartsAFailingOperatorWithGrowingPauses(String program) {
@@ -211,12 +270,22 @@ final class DispatcherProcessIT {
 
     private Dispatcher dispatcher(List<String> words, OperatorLimits limits) {
         ConsulPause pause = new ConsulPause(consul, consul.files, InstantSource.system(), log.log());
-        return new Dispatcher(command(words), Duration.ZERO, limits, pause, _ -> {}, () -> now, log.log());
+        return new Dispatcher(command(words), room, limits, pause, _ -> {}, () -> now, log.log());
     }
 
     private void run(String steps, OperatorLimits limits) {
         dispatcher = dispatcher(script(steps), limits);
         poll(NEEDS);
+    }
+
+    /// The data directory stands in for `/proc`.
+    private void runUntilKilledForThrashing() {
+        room = OperatorRoom.small(new ThrashingGuard(data, () -> {
+            io(() -> Files.writeString(data.resolve(pids().getLast() + "/io"), "read_bytes: 900000000"));
+            return true;
+        }));
+        run("mkdir $$; echo 'read_bytes: 800000000' >$$/io; hang", PATIENT);
+        Eventually.until(log::toString, () -> log.has("too little memory"));
     }
 
     private void poll(Map<Duty, Need> needs) {
