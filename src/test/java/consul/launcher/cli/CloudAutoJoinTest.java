@@ -14,10 +14,11 @@ import consul.launcher.host.container.Egress.Reach;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
+import consul.launcher.start.plan.PassedServers;
+import consul.launcher.testkit.RecordedLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,10 +50,7 @@ final class CloudAutoJoinTest {
     })
     void endsConsulsSearchOnlyWhereItWouldHoldTheStartUp(
             String variable, Reach reach, String wanJoin, String flag, boolean isEnded, boolean failsAtOnce) {
-        Settings settings = Settings.read(new Environment(Map.of()));
-        var explicit = ExplicitSettings.of(List.of("-server", "-retry-join-wan", wanJoin, flag));
-        var server = new AgentDefinition(settings.agent(), explicit);
-        Discovery discovery = Discovery.of(server, Optional.empty(), new Diagnostics());
+        Discovery discovery = discoveryOf("-server", "-retry-join-wan", wanJoin, flag);
 
         SearchObstacle obstacle =
                 search("1.22.0", variable, reach).obstacle(discovery).orElseThrow();
@@ -76,18 +74,25 @@ final class CloudAutoJoinTest {
         assertEquals(obstacle, found.map(SearchObstacle::text).orElse(""));
     }
 
-    /// Some builds of Consul 2 have a go-discover that asks the usual endpoint.
-    @Test
-    void doesNotRelyOnTheDualStackEndpointWithoutIpv4() {
-        var ipv6Only = new Egress(
-                () -> true, endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : Reach.UNREACHABLE);
+    /// With go-discover 1.2 or later, Consul asks the usual endpoint by default.
+    @ParameterizedTest
+    @CsvSource({"true, UNREACHABLE, true", "true, CONNECTED, false", "false, UNREACHABLE, false"})
+    void tellsConsulToAskTheDualStackEndpointIfOnlyThatIsReached(boolean isIpv6Only, Reach usual, boolean isTold) {
+        var egress = new Egress(
+                () -> isIpv6Only, endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : usual);
+        Discovery discovery = discoveryOf("-retry-join", "provider=aws tag_key=a tag_value=b", "-retry-interval=5s");
 
-        Optional<SearchObstacle> found = search("2.0.0", "OTHER", ipv6Only).obstacle(Discovery.NONE);
+        PassedServers passed =
+                search("2.0.0", "OTHER", egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
 
-        assertEquals(
-                Optional.of(
-                        "this Consul may search by tag at ec2.eu-west-1.amazonaws.com, which can't be reached without IPv4"),
-                found.map(SearchObstacle::text));
+        assertEquals(isTold ? Map.of("AWS_USE_DUALSTACK_ENDPOINT", "true") : Map.of(), passed.environment());
+        assertEquals(Optional.empty(), passed.obstacle(), "the start doesn't wait for the launcher's own search");
+    }
+
+    private static Discovery discoveryOf(String... arguments) {
+        Settings settings = Settings.read(new Environment(Map.of()));
+        var agent = new AgentDefinition(settings.agent(), ExplicitSettings.of(List.of(arguments)));
+        return Discovery.of(agent, Optional.empty(), new Diagnostics());
     }
 
     private static CloudAutoJoin search(String version, String variable, Reach reach) {

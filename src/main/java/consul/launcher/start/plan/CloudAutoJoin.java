@@ -23,14 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
 /// instead.
 ///
 /// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
 /// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set. An earlier Consul asks the usual
-/// endpoint, which has only IPv4. So does a later one that was built with go-discover 1.2.
+/// endpoint, which has only IPv4. So does a Consul with go-discover 1.2 or later, unless `AWS_USE_DUALSTACK_ENDPOINT`
+/// is set. Its version doesn't show which go-discover it has.
 ///
 /// @param hasRoomForOperator whether an operator may stay beside Consul. One that ends before Consul starts always may
 public record CloudAutoJoin(
@@ -64,7 +64,10 @@ public record CloudAutoJoin(
             return PassedServers.NONE;
         }
         Optional<SearchObstacle> obstacle = obstacle(discovery);
-        return obstacle.isEmpty() ? PassedServers.NONE : search(obstacle, discovery, warnings, log);
+        if (obstacle.isEmpty()) {
+            return new PassedServers(PassedServers.NONE.addresses(), obstacle, needsDualStack());
+        }
+        return search(obstacle, discovery, warnings, log);
     }
 
     /// Whether the operator tries to join the starting agent through its API.
@@ -82,7 +85,14 @@ public record CloudAutoJoin(
     private PassedServers search(
             Optional<SearchObstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
         List<String> addresses = findAddresses(discovery, warnings, log);
-        return new PassedServers(new Sourced<>(addresses, Origin.metadata("EC2 API, by the servers' tag")), obstacle);
+        Origin origin = Origin.metadata("EC2 API, by the servers' tag");
+        return new PassedServers(new Sourced<>(addresses, origin), obstacle, obstacle.isEmpty() && needsDualStack());
+    }
+
+    /// For a search without an obstacle: whether the usual endpoint can't be reached, and the user hasn't chosen one.
+    private boolean needsDualStack() {
+        return settings.ec2Api().dualStack().isEmpty()
+                && obstacleAtIpv4Endpoint().isPresent();
     }
 
     private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
@@ -105,13 +115,10 @@ public record CloudAutoJoin(
 
     /// Empty if nothing is in the way of Consul's search.
     public Optional<SearchObstacle> obstacle(Discovery discovery) {
-        if (!mayAskDualStack()) {
-            return obstacleAtIpv4Endpoint(CloudAutoJoin::searchesAt);
-        }
-        return obstacleAtDualStackEndpoint(discovery).or(() -> obstacleAtIpv4Endpoint(CloudAutoJoin::maySearchAt));
+        return asksDualStack() ? obstacleAtDualStackEndpoint(discovery) : obstacleAtIpv4Endpoint();
     }
 
-    private Optional<SearchObstacle> obstacleAtIpv4Endpoint(Function<URI, String> wording) {
+    private Optional<SearchObstacle> obstacleAtIpv4Endpoint() {
         Optional<String> region = region();
         if (region.isEmpty() || !egress.isIpv6Only().getAsBoolean()) {
             return Optional.empty();
@@ -121,7 +128,7 @@ public record CloudAutoJoin(
         if (hasProxy(endpoint) || egress.probe().apply(endpoint) == Reach.CONNECTED) {
             return Optional.empty();
         }
-        return Optional.of(SearchObstacle.slow(wording.apply(endpoint) + ", which can't be reached without IPv4"));
+        return Optional.of(SearchObstacle.slow(searchesAt(endpoint) + ", which can't be reached without IPv4"));
     }
 
     private Optional<SearchObstacle> obstacleAtDualStackEndpoint(Discovery discovery) {
@@ -171,10 +178,6 @@ public record CloudAutoJoin(
         return "this Consul searches by tag at " + endpoint.getHost();
     }
 
-    private static String maySearchAt(URI endpoint) {
-        return "this Consul may search by tag at " + endpoint.getHost();
-    }
-
     private static URI ipv4Endpoint(String region) {
         String domain = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
         return URI.create("https://ec2." + region + "." + domain);
@@ -185,7 +188,7 @@ public record CloudAutoJoin(
         return URI.create("https://ec2." + region + "." + domain);
     }
 
-    private boolean mayAskDualStack() {
+    private boolean asksDualStack() {
         Optional<ConsulVersion> version = ConsulVersion.ask(runner);
         return version.isPresent() && !version.get().isBefore(1, 22);
     }

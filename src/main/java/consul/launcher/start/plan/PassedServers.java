@@ -1,6 +1,7 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Sourced;
 import java.util.List;
@@ -11,13 +12,17 @@ import java.util.Set;
 /// The addresses that Consul joins in addition to its own search by tag.
 ///
 /// @param obstacle why that search fails; empty if it works, or if the agent doesn't depend on it
-public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJoin.SearchObstacle> obstacle) {
+/// @param needsDualStack whether that search must be told to ask EC2's dual-stack endpoint
+public record PassedServers(
+        Sourced<List<String>> addresses, Optional<CloudAutoJoin.SearchObstacle> obstacle, boolean needsDualStack) {
 
-    public static final PassedServers NONE =
-            new PassedServers(new Sourced<>(List.of(), Origin.byDefault("no search")), Optional.empty());
+    public static final PassedServers NONE = new PassedServers(
+            new Sourced<>(List.of(), Origin.byDefault("no search")), Optional.empty(), /* needsDualStack= */ false);
+
+    private static final String DUAL_STACK = Variables.AWS_USE_DUALSTACK_ENDPOINT.name();
 
     public PassedServers withAddresses(List<String> others, Origin origin) {
-        return new PassedServers(new Sourced<>(others, origin), obstacle);
+        return new PassedServers(new Sourced<>(others, origin), obstacle, needsDualStack);
     }
 
     /// Whether Consul depends on addresses, and there are none.
@@ -32,7 +37,7 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
 
     /// Keeps the earlier addresses if this search has found none.
     public PassedServers orAddressesOf(PassedServers earlier) {
-        return addresses.value().isEmpty() ? new PassedServers(earlier.addresses(), obstacle) : this;
+        return addresses.value().isEmpty() ? new PassedServers(earlier.addresses(), obstacle, needsDualStack) : this;
     }
 
     /// Whether Consul would get the same addresses, in any order, and the same variables.
@@ -41,14 +46,21 @@ public record PassedServers(Sourced<List<String>> addresses, Optional<CloudAutoJ
                 && environment().equals(other.environment());
     }
 
-    /// The variables for Consul. Without addresses its own search is left alone, since that is its only chance.
+    /// The variables for Consul. Without addresses its own search isn't ended, since that is its only chance.
     public Map<String, String> environment() {
+        if (needsDualStack) {
+            return Map.of(DUAL_STACK, "true");
+        }
         return obstacle.filter(_ -> !areMissing())
                 .map(CloudAutoJoin.SearchObstacle::environment)
                 .orElse(Map.of());
     }
 
     void explain(Diagnostics diagnostics) {
+        if (needsDualStack) {
+            diagnostics.note(
+                    "Consul gets " + DUAL_STACK + "=true, since EC2's usual endpoint can't be reached without IPv4");
+        }
         if (obstacle.isEmpty()) {
             return;
         }

@@ -136,7 +136,8 @@ final class CertificateWaitTest implements CertificateWait.Client {
     }
 
     private static PassedServers servers(Optional<SearchObstacle> obstacle, String... addresses) {
-        return new PassedServers(new Sourced<>(List.of(addresses), Origin.byDefault("a search")), obstacle);
+        return new PassedServers(
+                new Sourced<>(List.of(addresses), Origin.byDefault("a search")), obstacle, /* needsDualStack= */ false);
     }
 
     private void poll(int seconds) {
