@@ -2,6 +2,7 @@ package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.agent.data.SnapshotParts;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Log;
@@ -39,6 +40,7 @@ public final class AgentWatch implements SupervisorListener {
     private final Duration stopTimeout;
     private final LeaveProcedure leave;
     private final ReadyFile readyFile;
+    private final NodeIdMark nodeId;
     private final Duration stepLimit;
     private final Sleeper sleeper;
     private final Threads threads;
@@ -59,15 +61,17 @@ public final class AgentWatch implements SupervisorListener {
             Function<AgentControl, WatchedAgent> opener,
             LeaveMode leaveMode,
             ReadyFile readyFile,
+            NodeIdMark nodeId,
             Duration stopTimeout,
             Log log) {
-        this(opener, leaveMode, readyFile, stopTimeout, Thread::sleep, Threads.DAEMON, log);
+        this(opener, leaveMode, readyFile, nodeId, stopTimeout, Thread::sleep, Threads.DAEMON, log);
     }
 
     AgentWatch(
             Function<AgentControl, WatchedAgent> opener,
             LeaveMode leaveMode,
             ReadyFile readyFile,
+            NodeIdMark nodeId,
             Duration stopTimeout,
             Sleeper sleeper,
             Threads threads,
@@ -77,6 +81,7 @@ public final class AgentWatch implements SupervisorListener {
         this.stopTimeout = stopTimeout;
         this.leave = new LeaveProcedure(leaveMode, stopTimeout, sleeper, threads, log);
         this.readyFile = readyFile;
+        this.nodeId = nodeId;
         this.stepLimit = Collections.min(List.of(LONGEST_STEP, stopTimeout.dividedBy(5)));
         this.sleeper = sleeper;
         this.threads = threads;
@@ -95,7 +100,7 @@ public final class AgentWatch implements SupervisorListener {
             WatchedAgent agent = opener.apply(control);
             var lastSnapshot = new LastSnapshot(agent, stopTimeout.dividedBy(2), sleeper, log);
             PollLoop opened =
-                    new PollLoop(agent, readyFile, whenInstanceEnds, leave, this::isEnding, lastSnapshot, log);
+                    new PollLoop(agent, readyFile, nodeId, whenInstanceEnds, leave, this::isEnding, lastSnapshot, log);
             loop = opened;
             if (!stopped) {
                 opened.run(sleeper, threads);
@@ -232,6 +237,8 @@ public final class AgentWatch implements SupervisorListener {
     @Override
     public void stopped() {
         stopped = true;
+        // Consul may have ended before the first poll.
+        nodeId.poll();
         PollLoop current = loop;
         if (current == null) {
             return;

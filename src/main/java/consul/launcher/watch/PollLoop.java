@@ -71,6 +71,7 @@ final class PollLoop {
     PollLoop(
             WatchedAgent agent,
             ReadyFile readyFile,
+            NodeIdMark nodeId,
             Runnable whenInstanceEnds,
             LeaveProcedure leave,
             BooleanSupplier isEnding,
@@ -97,9 +98,8 @@ final class PollLoop {
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new AgentStateTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
-        boolean isNewNode = agent.serverStart().isNewNode();
-        this.nodeId = new NodeIdMark(agent.files(), isNewNode && agent.profile().comparesLogs());
-        String owner = isNewNode ? agent.profile().instanceId() : "";
+        this.nodeId = nodeId;
+        String owner = agent.serverStart().isNewNode() ? agent.profile().instanceId() : "";
         this.bootstrap = new DeferredBootstrap(
                 agent.serverStart().defersBootstrap(),
                 owner,

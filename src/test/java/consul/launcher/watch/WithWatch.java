@@ -9,6 +9,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.settings.MetadataSettings;
@@ -122,6 +123,7 @@ abstract class WithWatch {
                 supervisor -> open(role, supervisor),
                 setting,
                 new ReadyFile(directory, "", InstantSource.system()),
+                new NodeIdMark(new LauncherFiles(directory), /* isNewNode= */ false),
                 Duration.ofMinutes(1),
                 pause -> {
                     pauses.add(pause);

@@ -24,7 +24,7 @@ public final class NodeIdMark {
     }
 
     /// Writes the mark once Consul has stored its id.
-    public void poll() {
+    public synchronized void poll() {
         if (!isPending) {
             return;
         }

@@ -10,6 +10,7 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Message;
@@ -88,6 +89,7 @@ final class AgentWatchFactory {
                 control -> open(control, healthFile),
                 settings.agent().leave(),
                 readyFile,
+                new NodeIdMark(new LauncherFiles(data), isNewNode),
                 settings.container().stopTimeout(),
                 log);
     }
