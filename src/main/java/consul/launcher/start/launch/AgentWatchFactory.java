@@ -105,9 +105,10 @@ final class AgentWatchFactory {
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         OperatorCommand operator = operatorCommand(location, identity, clock);
+        AgentProfile profile = profile(identity);
         OperatorRoom room = plan.hasRoomForOperator()
                 ? OperatorRoom.ENOUGH
-                : OperatorRoom.small(ThrashingGuard.of(context.proc(), client));
+                : OperatorRoom.small(profile.duties(), ThrashingGuard.of(context.proc(), client));
         var controls = new WatchedAgent.Controls(
                 pause,
                 new Dispatcher(operator, room, pause, observations, clock, log),
@@ -123,8 +124,7 @@ final class AgentWatchFactory {
         ClientSetup clientSetup = role == AgentRole.CLIENT
                 ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, clock))
                 : ClientSetup.NONE;
-        return new WatchedAgent(
-                profile(identity), client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
+        return new WatchedAgent(profile, client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
     }
 
     private AgentProfile profile(Identity identity) {

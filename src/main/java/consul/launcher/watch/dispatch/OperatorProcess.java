@@ -18,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OperatorProcess {
 
     private static final String HEARTBEAT = "send a heartbeat";
-    private static final Duration THRASHING_INTERVAL = Duration.ofMillis(250);
+
+    /// No shorter than the launcher's own polls, since each request keeps more code in use.
+    private static final Duration THRASHING_INTERVAL = Duration.ofSeconds(1);
 
     /// @param due in the time of `System.nanoTime()`
     private record Deadline(Duration limit, long due) {}

@@ -1,8 +1,10 @@
 package consul.launcher.watch.dispatch;
 
+import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Message.FaultReport;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// How the container's memory limit restricts the operator.
 ///
@@ -18,9 +20,11 @@ public record OperatorRoom(Duration rest, Optional<ThrashingGuard> guard) {
     /// Long enough for the operator to end after each step, so that Consul has the memory to itself most of the time.
     private static final Duration REST_UNDER_SMALL_LIMIT = Duration.ofSeconds(45);
 
-    /// For a client whose operator only searches for lost servers.
-    public static OperatorRoom small(ThrashingGuard guard) {
-        return new OperatorRoom(REST_UNDER_SMALL_LIMIT, Optional.of(guard));
+    /// For a client whose operator only searches for lost servers. Only a search by tag is guarded: a join by name
+    /// loads no AWS SDK, and succeeds despite a few stalls.
+    public static OperatorRoom small(Set<Duty> duties, ThrashingGuard guard) {
+        return new OperatorRoom(
+                REST_UNDER_SMALL_LIMIT, duties.contains(Duty.REJOIN) ? Optional.of(guard) : Optional.empty());
     }
 
     FaultReport explain(FaultReport report, long pid) {

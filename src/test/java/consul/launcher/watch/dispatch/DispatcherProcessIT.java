@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,7 +184,7 @@ final class DispatcherProcessIT {
         "3000, EC2 denies it, EC2 denies it"
     })
     void blamesTheMemoryOnlyForATimeoutAfterMuchRereading(long mebibytes, String reported, String logged) {
-        room = OperatorRoom.small(new ThrashingGuard(data, () -> false));
+        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> false));
         run("""
                 mkdir $$; echo 'read_bytes: %d' >$$/io
                 echo '{"type":"FaultReport","topic":"search","fault":"any","line":"%s"}'
@@ -196,7 +197,7 @@ final class DispatcherProcessIT {
 
     @Test
     void doesNotBlameTheMemoryForACrashUnderASmallLimit() {
-        room = OperatorRoom.small(new ThrashingGuard(data, () -> true));
+        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> true));
         run("exit 1", PATIENT);
 
         pollUntil("the usual pause", () -> log.has("tried again in 47 s"));
@@ -280,7 +281,7 @@ final class DispatcherProcessIT {
 
     /// The data directory stands in for `/proc`.
     private void runUntilKilledForThrashing() {
-        room = OperatorRoom.small(new ThrashingGuard(data, () -> {
+        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> {
             io(() -> Files.writeString(data.resolve(pids().getLast() + "/io"), "read_bytes: 900000000"));
             return true;
         }));

@@ -4,8 +4,10 @@ import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.common.protocol.Duty;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +41,14 @@ final class ThrashingGuardTest {
     @Test
     void allowsAnOperatorWhoseReadsAreNotCounted() {
         assertFalse(new ThrashingGuard(proc, () -> true).isThrashing(PID));
+    }
+
+    @Test
+    void doesNotWatchAClientThatJoinsByName() {
+        var guard = new ThrashingGuard(proc, () -> true);
+
+        assertTrue(
+                OperatorRoom.small(Set.of(Duty.REJOIN_BY_NAME), guard).guard().isEmpty());
     }
 
     /// The numbers are the MiB that the operator has read before and after the request to Consul.
