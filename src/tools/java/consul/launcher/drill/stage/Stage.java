@@ -414,6 +414,11 @@ public final class Stage implements AutoCloseable {
         if (spec.role() == LocalAgent.Role.CLIENT) {
             all.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
         }
+        boolean lacksMetadata = scriptNames.isPresent() || "none".equals(all.get("CONSUL_METADATA"));
+        if (lacksMetadata && spec.stack() == IpStack.DUAL) {
+            // Consul itself chooses only among public IPv6 addresses.
+            all.put("CONSUL_BIND", "-bind=:: -advertise=" + spec.advertised());
+        }
         if (scriptNames.isEmpty()) {
             return cluster.start(spec, all);
         }
@@ -422,10 +427,6 @@ public final class Stage implements AutoCloseable {
             case SERVER -> List.of("-server", "-bootstrap-expect=" + scenario.servers(), node);
             case CLIENT -> List.of(node);
         };
-        if (spec.stack() == IpStack.DUAL) {
-            // Consul itself chooses only among public IPv6 addresses.
-            all.put("CONSUL_BIND", "-bind=:: -advertise=" + spec.advertised());
-        }
         return cluster.start(Entrypoint.SCRIPT, spec, all, flags);
     }
 
