@@ -76,11 +76,18 @@ final class CloudAutoJoinTest {
 
     /// With go-discover 1.2 or later, Consul asks the usual endpoint by default.
     @ParameterizedTest
-    @CsvSource({"true, UNREACHABLE, true", "true, CONNECTED, false", "false, UNREACHABLE, false"})
-    void tellsConsulToAskTheDualStackEndpointIfOnlyThatIsReached(boolean isIpv6Only, Reach usual, boolean isTold) {
+    @CsvSource({
+        "true, UNREACHABLE, '', true",
+        "true, CONNECTED, '', false",
+        "false, UNREACHABLE, '', false",
+        "true, UNREACHABLE, endpoint=http://127.0.0.1:1, false"
+    })
+    void tellsConsulToAskTheDualStackEndpointIfOnlyThatIsReached(
+            boolean isIpv6Only, Reach usual, String option, boolean isTold) {
         var egress = new Egress(
                 () -> isIpv6Only, endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : usual);
-        Discovery discovery = discoveryOf("-retry-join", "provider=aws tag_key=a tag_value=b", "-retry-interval=5s");
+        Discovery discovery =
+                discoveryOf("-retry-join", "provider=aws tag_key=a tag_value=b " + option, "-retry-interval=5s");
 
         PassedServers passed =
                 search("2.0.0", "OTHER", egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());

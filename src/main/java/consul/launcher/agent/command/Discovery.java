@@ -7,6 +7,7 @@ import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 /// @param searchesEc2 whether the user's `-retry-join` asks EC2, for whatever tag
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
 /// @param searchesWan whether Consul asks EC2 for the servers of other datacenters
+/// @param hasOwnEndpoint whether a cloud auto-join string has `endpoint=`
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
 public record Discovery(
@@ -28,11 +30,12 @@ public record Discovery(
         boolean searchesEc2,
         boolean searchesByTag,
         boolean searchesWan,
+        boolean hasOwnEndpoint,
         boolean hasOwnPace,
         boolean guardsApi) {
 
     /// For a command that joins no cluster.
-    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false, false);
+    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false, false, false);
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
@@ -77,7 +80,21 @@ public record Discovery(
         boolean searchesWan = explicit.value(ConsulOption.RETRY_JOIN_WAN)
                 .filter(entry -> agent.mayBeServer() && JoinString.parse(entry).searchesEc2())
                 .isPresent();
-        return new Discovery(implied, names, !searches.isEmpty(), searchesByTag, searchesWan, hasOwnPace, guardsApi);
+        return new Discovery(
+                implied,
+                names,
+                !searches.isEmpty(),
+                searchesByTag,
+                searchesWan,
+                hasOwnEndpoint(agent),
+                hasOwnPace,
+                guardsApi);
+    }
+
+    private static boolean hasOwnEndpoint(AgentDefinition agent) {
+        List<Setting> all = new ArrayList<>(entries(agent.explicit(), agent.variables()));
+        agent.explicit().find(ConsulOption.RETRY_JOIN_WAN).ifPresent(all::add);
+        return all.stream().anyMatch(entry -> JoinString.parse(entry.value()).hasEndpoint());
     }
 
     /// Whether the entry is a host name or an address. Consul resolves cloud auto-join strings and templates only in

@@ -65,6 +65,10 @@ public final class JoinString {
         return Optional.of(asWritten.isPattern() ? asWritten : new AgentSettings.Tag(key, unescaped(value)));
     }
 
+    public boolean hasEndpoint() {
+        return values.containsKey("endpoint");
+    }
+
     public Optional<String> region() {
         return Optional.ofNullable(values.get("region"));
     }

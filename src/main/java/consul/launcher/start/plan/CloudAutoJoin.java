@@ -5,6 +5,7 @@ import consul.launcher.agent.command.Discovery;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Message;
 import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.Ec2ApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.time.SteadyClock;
@@ -65,7 +66,7 @@ public record CloudAutoJoin(
         }
         Optional<SearchObstacle> obstacle = obstacle(discovery);
         if (obstacle.isEmpty()) {
-            return new PassedServers(PassedServers.NONE.addresses(), obstacle, needsDualStack());
+            return new PassedServers(PassedServers.NONE.addresses(), obstacle, needsDualStack(discovery));
         }
         return search(obstacle, discovery, warnings, log);
     }
@@ -86,13 +87,15 @@ public record CloudAutoJoin(
             Optional<SearchObstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
         List<String> addresses = findAddresses(discovery, warnings, log);
         Origin origin = Origin.metadata("EC2 API, by the servers' tag");
-        return new PassedServers(new Sourced<>(addresses, origin), obstacle, obstacle.isEmpty() && needsDualStack());
+        return new PassedServers(
+                new Sourced<>(addresses, origin), obstacle, obstacle.isEmpty() && needsDualStack(discovery));
     }
 
     /// For a search without an obstacle: whether the usual endpoint can't be reached, and the user hasn't chosen one.
-    private boolean needsDualStack() {
-        return settings.ec2Api().dualStack().isEmpty()
-                && obstacleAtIpv4Endpoint().isPresent();
+    private boolean needsDualStack(Discovery discovery) {
+        Ec2ApiSettings api = settings.ec2Api();
+        boolean isChosen = api.dualStack().isPresent() || api.fips() || discovery.hasOwnEndpoint();
+        return !isChosen && obstacleAtIpv4Endpoint().isPresent();
     }
 
     private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
