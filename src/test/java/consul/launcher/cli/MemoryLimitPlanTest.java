@@ -261,4 +261,13 @@ final class MemoryLimitPlanTest {
         String state = plan.protections().orElseThrow().of(protection).line();
         assertTrue(state.startsWith(beginning), state);
     }
+
+    @ParameterizedTest
+    @CsvSource({"128, TIGHT", "135, TIGHT", "136, SMALL", "192, ENOUGH"})
+    void expectsASearchToStallAClientOnlyUnderTheSmallestLimits(int mebibytes, LaunchPlan.Memory memory)
+            throws IOException {
+        limitTo(mebibytes);
+
+        assertEquals(memory, plan("agent").membership().memory());
+    }
 }

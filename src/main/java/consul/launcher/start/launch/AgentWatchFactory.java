@@ -106,9 +106,7 @@ final class AgentWatchFactory {
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         OperatorCommand operator = operatorCommand(location, identity, clock);
         AgentProfile profile = profile(identity);
-        OperatorRoom room = plan.hasRoomForOperator()
-                ? OperatorRoom.ENOUGH
-                : OperatorRoom.small(profile.duties(), ThrashingGuard.of(context.proc(), client));
+        OperatorRoom room = room(profile, client);
         var controls = new WatchedAgent.Controls(
                 pause,
                 new Dispatcher(operator, room, pause, observations, clock, log),
@@ -125,6 +123,14 @@ final class AgentWatchFactory {
                 ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, clock))
                 : ClientSetup.NONE;
         return new WatchedAgent(profile, client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
+    }
+
+    private OperatorRoom room(AgentProfile profile, ConsulClient client) {
+        return switch (plan.membership().memory()) {
+            case ENOUGH -> OperatorRoom.ENOUGH;
+            case SMALL -> OperatorRoom.small(ThrashingGuard.of(context.proc(), client));
+            case TIGHT -> OperatorRoom.tight(profile.duties(), ThrashingGuard.of(context.proc(), client));
+        };
     }
 
     private AgentProfile profile(Identity identity) {

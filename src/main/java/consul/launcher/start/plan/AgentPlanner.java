@@ -133,7 +133,7 @@ final class AgentPlanner {
                 execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
-                identity, Optional.of(servers), agentSetup, safeguards, room.operatorMayStay(), refusal);
+                identity, Optional.of(servers), agentSetup, safeguards, room.memory(), refusal);
         return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }
 

@@ -91,7 +91,7 @@ final class GivenCommandPlanner {
         flags.addAll(newServer.deferralOfBootstrap(safeguards));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
-                identity, /* servers= */ Optional.empty(), agentSetup, safeguards, room.operatorMayStay(), refusal);
+                identity, /* servers= */ Optional.empty(), agentSetup, safeguards, room.memory(), refusal);
         LaunchPlan.Invocation invocation = invocation(settings.container().mode(), flags, user, setup);
         return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }
@@ -114,7 +114,12 @@ final class GivenCommandPlanner {
             return problems.refuse(Optional.empty(), data, Discovery.NONE);
         }
         var noMember = new LaunchPlan.Membership(
-                Identity.unknown(), Optional.empty(), Optional.empty(), Safeguards.NONE, true, Optional.empty());
+                Identity.unknown(),
+                Optional.empty(),
+                Optional.empty(),
+                Safeguards.NONE,
+                LaunchPlan.Memory.ENOUGH,
+                Optional.empty());
         LaunchPlan.Invocation invocation = invocation(Mode.EXEC, /* flags= */ List.of(), user, setup);
         return new LaunchPlan(/* role= */ Optional.empty(), data, Discovery.NONE, invocation, noMember, diagnostics);
     }

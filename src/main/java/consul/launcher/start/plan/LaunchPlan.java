@@ -65,14 +65,13 @@ public record LaunchPlan(
     ///
     /// @param servers the addresses that the launcher has found for it; empty if the command takes no derived flags
     /// @param setup what its protections depend on; empty unless it is a server or a client
-    /// @param hasRoomForOperator whether an operator may stay beside Consul. The [MemoryPlanner] decides that
     /// @param refusalToRejoin why a newer Consul will refuse to start this server with its data
     public record Membership(
             Identity identity,
             Optional<PassedServers> servers,
             Optional<AgentSetup> setup,
             Safeguards safeguards,
-            boolean hasRoomForOperator,
+            Memory memory,
             Optional<String> refusalToRejoin) {}
 
     /// With further variables for the command.
@@ -135,8 +134,18 @@ public record LaunchPlan(
         return membership.safeguards().has(safeguard);
     }
 
+    /// What the memory limit leaves for an operator beside Consul. The [MemoryPlanner] decides that.
+    public enum Memory {
+        /// An operator may stay.
+        ENOUGH,
+        /// An operator must be small, and end after each search.
+        SMALL,
+        /// Even a small operator may stall Consul.
+        TIGHT
+    }
+
     public boolean hasRoomForOperator() {
-        return membership.hasRoomForOperator();
+        return membership.memory() == Memory.ENOUGH;
     }
 
     /// Whether an operator may at least run beside Consul for one search.

@@ -14,6 +14,7 @@ import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.CgroupMemory;
 import consul.launcher.host.container.CgroupMemory.Limit;
 import consul.launcher.host.metadata.TaskMemory;
+import consul.launcher.start.plan.LaunchPlan.Memory;
 import consul.launcher.watch.health.AgentProfile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,16 +34,22 @@ record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discove
     /// The least limit for Consul, the launcher and the operator, by `bin/bench limits`.
     private static final int WITH_OPERATOR_MIB = 192;
 
+    /// The least limit at which a client answers in time during a search, with a disk as slow as a gp3 volume.
+    private static final int WITHOUT_STALLS_MIB = 136;
+
     /// The least limit at which a small operator can make one search, if the programs are cached or the disk is fast.
     private static final int WITH_SEARCH_MIB = 128;
 
     /// The least limit at which Consul answers quickly beside the launcher.
     private static final int WITH_LAUNCHER_MIB = 100;
 
-    /// @param operatorMayStay false if an operator must be small, and end after each search
     /// @param obstacle why no operator may run beside Consul at all
-    record Room(boolean operatorMayStay, Optional<String> obstacle) {
-        static final Room ENOUGH = new Room(true, Optional.empty());
+    record Room(Memory memory, Optional<String> obstacle) {
+        static final Room ENOUGH = new Room(Memory.ENOUGH, Optional.empty());
+
+        boolean operatorMayStay() {
+            return memory == Memory.ENOUGH;
+        }
     }
 
     Room plan(Path proc) {
@@ -81,13 +88,14 @@ record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discove
         }
         if (!agent.isServer() && limit.mebibytes() >= WITH_SEARCH_MIB) {
             warn(limit, "so lost servers are searched for only about once a minute: " + raise);
-            return new Room(false, Optional.empty());
+            Memory memory = limit.mebibytes() < WITHOUT_STALLS_MIB ? Memory.TIGHT : Memory.SMALL;
+            return new Room(memory, Optional.empty());
         }
         int needed = agent.isServer() ? WITH_OPERATOR_MIB : WITH_SEARCH_MIB;
         warn(limit, "too little for the operator, so " + whatIsOff(duties) + ": " + raise);
         String obstacle =
                 "the memory limit is " + limit.mebibytes() + " MiB, and the operator needs " + needed + " MiB";
-        return new Room(false, Optional.of(obstacle));
+        return new Room(Memory.TIGHT, Optional.of(obstacle));
     }
 
     /// The variables that are set and ask for one of these duties. A tag isn't among them, since it may be set only for

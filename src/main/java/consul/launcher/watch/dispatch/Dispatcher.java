@@ -140,7 +140,7 @@ public final class Dispatcher implements Operators {
     private OperatorProcess runningOperator() throws IOException {
         if (operator == null) {
             OperatorProcess started = OperatorProcess.start(command, limits.silence(), log);
-            room.guard().ifPresent(started::killWhenThrashing);
+            room.watch(started);
             started.startThread("operator-messages", () -> serve(started));
             operator = started;
         }

@@ -184,7 +184,7 @@ final class DispatcherProcessIT {
         "3000, EC2 denies it, EC2 denies it"
     })
     void blamesTheMemoryOnlyForATimeoutAfterMuchRereading(long mebibytes, String reported, String logged) {
-        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> false));
+        room = OperatorRoom.tight(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> false));
         run("""
                 mkdir $$; echo 'read_bytes: %d' >$$/io
                 echo '{"type":"FaultReport","topic":"search","fault":"any","line":"%s"}'
@@ -197,7 +197,7 @@ final class DispatcherProcessIT {
 
     @Test
     void doesNotBlameTheMemoryForACrashUnderASmallLimit() {
-        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> true));
+        room = OperatorRoom.tight(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> true));
         run("exit 1", PATIENT);
 
         pollUntil("the usual pause", () -> log.has("tried again in 47 s"));
@@ -281,7 +281,7 @@ final class DispatcherProcessIT {
 
     /// The data directory stands in for `/proc`.
     private void runUntilKilledForThrashing() {
-        room = OperatorRoom.small(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> {
+        room = OperatorRoom.tight(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> {
             io(() -> Files.writeString(data.resolve(pids().getLast() + "/io"), "read_bytes: 900000000"));
             return true;
         }));

@@ -47,8 +47,7 @@ final class ThrashingGuardTest {
     void doesNotWatchAClientThatJoinsByName() {
         var guard = new ThrashingGuard(proc, () -> true);
 
-        assertTrue(
-                OperatorRoom.small(Set.of(Duty.REJOIN_BY_NAME), guard).guard().isEmpty());
+        assertFalse(OperatorRoom.tight(Set.of(Duty.REJOIN_BY_NAME), guard).endsThrashing());
     }
 
     /// The numbers are the MiB that the operator has read before and after the request to Consul.
