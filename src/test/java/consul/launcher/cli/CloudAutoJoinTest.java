@@ -16,9 +16,11 @@ import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
 import consul.launcher.start.plan.PassedServers;
 import consul.launcher.testkit.RecordedLog;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,8 +86,7 @@ final class CloudAutoJoinTest {
     })
     void tellsConsulToAskTheDualStackEndpointIfOnlyThatIsReached(
             boolean isIpv6Only, Reach usual, String option, boolean isTold) {
-        var egress = new Egress(
-                () -> isIpv6Only, endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : usual);
+        var egress = new Egress(() -> isIpv6Only, reachingDualStackAnd(usual));
         Discovery discovery =
                 discoveryOf("-retry-join", "provider=aws tag_key=a tag_value=b " + option, "-retry-interval=5s");
 
@@ -94,6 +95,22 @@ final class CloudAutoJoinTest {
 
         assertEquals(isTold ? Map.of("AWS_USE_DUALSTACK_ENDPOINT", "true") : Map.of(), passed.environment());
         assertEquals(Optional.empty(), passed.obstacle(), "the start doesn't wait for the launcher's own search");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AWS_CONFIG_FILE, -ui", "OTHER, -retry-join-wan=dc3.example"})
+    void leavesTheEndpointToSettingsThatTheLauncherDoesNotRead(String variable, String flag) {
+        var egress = new Egress(() -> true, reachingDualStackAnd(Reach.UNREACHABLE));
+        Discovery discovery = discoveryOf("-retry-join=provider=aws tag_key=a tag_value=b", "-retry-interval=5s", flag);
+
+        PassedServers passed =
+                search("2.0.0", variable, egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
+
+        assertEquals(Map.of(), passed.environment());
+    }
+
+    private static Function<URI, Reach> reachingDualStackAnd(Reach usual) {
+        return endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : usual;
     }
 
     private static Discovery discoveryOf(String... arguments) {

@@ -7,7 +7,6 @@ import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +20,7 @@ import java.util.TreeMap;
 /// @param searchesEc2 whether the user's `-retry-join` asks EC2, for whatever tag
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
 /// @param searchesWan whether Consul asks EC2 for the servers of other datacenters
-/// @param hasOwnEndpoint whether a cloud auto-join string has `endpoint=`
+/// @param mayHaveOwnEndpoint whether a cloud auto-join string may have `endpoint=`
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
 public record Discovery(
@@ -30,7 +29,7 @@ public record Discovery(
         boolean searchesEc2,
         boolean searchesByTag,
         boolean searchesWan,
-        boolean hasOwnEndpoint,
+        boolean mayHaveOwnEndpoint,
         boolean hasOwnPace,
         boolean guardsApi) {
 
@@ -86,15 +85,18 @@ public record Discovery(
                 !searches.isEmpty(),
                 searchesByTag,
                 searchesWan,
-                hasOwnEndpoint(agent),
+                mayHaveOwnEndpoint(agent),
                 hasOwnPace,
                 guardsApi);
     }
 
-    private static boolean hasOwnEndpoint(AgentDefinition agent) {
-        List<Setting> all = new ArrayList<>(entries(agent.explicit(), agent.variables()));
-        agent.explicit().find(ConsulOption.RETRY_JOIN_WAN).ifPresent(all::add);
-        return all.stream().anyMatch(entry -> JoinString.parse(entry.value()).hasEndpoint());
+    private static boolean mayHaveOwnEndpoint(AgentDefinition agent) {
+        if (agent.explicit().has(ConsulOption.RETRY_JOIN_WAN)) {
+            // Only that list's last entry is known.
+            return true;
+        }
+        return entries(agent.explicit(), agent.variables()).stream()
+                .anyMatch(entry -> JoinString.parse(entry.value()).hasEndpoint());
     }
 
     /// Whether the entry is a host name or an address. Consul resolves cloud auto-join strings and templates only in

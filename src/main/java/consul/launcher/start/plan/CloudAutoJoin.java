@@ -9,6 +9,7 @@ import consul.launcher.common.settings.Ec2ApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.time.SteadyClock;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
@@ -19,11 +20,13 @@ import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.process.Session;
 import consul.launcher.watch.dispatch.OperatorCommand;
 import consul.launcher.watch.dispatch.ServerSearch;
+import java.io.File;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
 /// instead.
@@ -94,8 +97,15 @@ public record CloudAutoJoin(
     /// For a search without an obstacle: whether the usual endpoint can't be reached, and the user hasn't chosen one.
     private boolean needsDualStack(Discovery discovery) {
         Ec2ApiSettings api = settings.ec2Api();
-        boolean isChosen = api.dualStack().isPresent() || api.fips() || discovery.hasOwnEndpoint();
-        return !isChosen && obstacleAtIpv4Endpoint().isPresent();
+        boolean mayBeChosen = api.dualStack().isPresent() || api.fips() || discovery.mayHaveOwnEndpoint();
+        return !mayBeChosen && !hasAwsConfigFile() && obstacleAtIpv4Endpoint().isPresent();
+    }
+
+    /// Consul's AWS SDK takes an endpoint from that file too. Consul runs as this user, or as the image's `consul`.
+    private boolean hasAwsConfigFile() {
+        Environment environment = settings.environment();
+        Stream<String> homes = Stream.of(environment.get("HOME").orElse("/"), "/home/consul");
+        return environment.isSet("AWS_CONFIG_FILE") || homes.anyMatch(home -> new File(home, ".aws/config").exists());
     }
 
     private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
