@@ -608,6 +608,11 @@ public final class Variables {
                     + " machine [without IPv4](errors.md#without-ipv4)")
             .addTo(ALL);
 
+    public static final Variable<String> AWS_CONFIG_FILE = declare("AWS_CONFIG_FILE", ValueTypes.TEXT, Part.EC2_API)
+            .meaning("only Consul reads that file. If this is set, the launcher [doesn't choose Consul's"
+                    + " EC2 endpoint](errors.md#without-ipv4)")
+            .addTo(ALL);
+
     public static final Variable<Path> AWS_CA_BUNDLE = declare("AWS_CA_BUNDLE", ValueType.PATH, Part.EC2_API)
             .meaning("PEM file of authorities to trust for the AWS APIs, besides those of the JVM")
             .remedy(AUTHORITIES_REMEDY)

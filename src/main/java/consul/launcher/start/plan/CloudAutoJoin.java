@@ -105,7 +105,8 @@ public record CloudAutoJoin(
     private boolean hasAwsConfigFile() {
         Environment environment = settings.environment();
         Stream<String> homes = Stream.of(environment.get("HOME").orElse("/"), "/home/consul");
-        return environment.isSet("AWS_CONFIG_FILE") || homes.anyMatch(home -> new File(home, ".aws/config").exists());
+        return environment.has(Variables.AWS_CONFIG_FILE)
+                || homes.anyMatch(home -> new File(home, ".aws/config").exists());
     }
 
     private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
