@@ -9,6 +9,7 @@ import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.time.PollBackoff;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ApiFeature;
 import java.util.List;

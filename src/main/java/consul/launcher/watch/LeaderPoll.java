@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.time.PollBackoff;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentProfile;
 import java.util.List;

@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.api.SnapshotService;
+import consul.launcher.common.time.PollBackoff;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;

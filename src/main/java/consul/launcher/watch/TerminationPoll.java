@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
+import consul.launcher.common.time.PollBackoff;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentState;

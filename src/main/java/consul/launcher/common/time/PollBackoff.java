@@ -1,7 +1,7 @@
-package consul.launcher.watch;
+package consul.launcher.common.time;
 
 /// Skips polls after failures: none after the first failure, and more after each further one.
-final class PollBackoff {
+public final class PollBackoff {
 
     private final int step;
     private final int max;
@@ -10,13 +10,13 @@ final class PollBackoff {
 
     /// @param step how many more polls are skipped after each failure
     /// @param max the most polls that are skipped in a row
-    PollBackoff(int step, int max) {
+    public PollBackoff(int step, int max) {
         this.step = step;
         this.max = max;
     }
 
     /// Counts a poll, and returns whether to skip it.
-    boolean skipsPoll() {
+    public boolean skipsPoll() {
         if (pollsToSkip == 0) {
             return false;
         }
@@ -24,12 +24,12 @@ final class PollBackoff {
         return true;
     }
 
-    void failed() {
+    public void failed() {
         pollsToSkip = Math.min(max, step * failures);
         failures++;
     }
 
-    void reset() {
+    public void reset() {
         failures = 0;
         pollsToSkip = 0;
     }
