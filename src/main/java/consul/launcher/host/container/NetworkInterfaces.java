@@ -53,7 +53,7 @@ public record NetworkInterfaces(CommandRunner runner) {
     }
 
     /// Whether an address, IPv4 or IPv6, is one that can be listened on here.
-    public boolean has(String address) {
+    public static boolean has(String address) {
         try {
             InetAddress literal = InetAddress.ofLiteral(address);
             // The whole of 127.0.0.0/8 is local, although the interface lists only one address.

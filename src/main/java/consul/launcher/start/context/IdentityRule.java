@@ -123,7 +123,7 @@ public record IdentityRule(
     /// @param preferred the IPv4 address again, if the metadata has no other
     private Choice chooseAddress(Identity withIpv4, Sourced<String> preferred) {
         String ipv4 = withIpv4.address().orElseThrow().value();
-        if (preferred.value().equals(ipv4) || !new NetworkInterfaces(context.runner()).has(preferred.value())) {
+        if (preferred.value().equals(ipv4) || !NetworkInterfaces.has(preferred.value())) {
             return new FromMetadata(withIpv4);
         }
         Optional<String> reason = reasonForIpv4(withIpv4, preferred.value());
@@ -217,7 +217,7 @@ public record IdentityRule(
     private Optional<String> remedyForHostPorts() {
         return explicit.value(ConsulOption.ADVERTISE)
                 .filter(address -> IpAddress.parse(address).isPresent())
-                .filter(address -> !new NetworkInterfaces(context.runner()).has(address))
+                .filter(address -> !NetworkInterfaces.has(address))
                 .map(_ -> "set CONSUL_METADATA=ec2, so that this pod always has its instance's name");
     }
 
@@ -236,7 +236,7 @@ public record IdentityRule(
         if (parsed.isEmpty()) {
             return false;
         }
-        return new NetworkInterfaces(context.runner()).has(address)
+        return NetworkInterfaces.has(address)
                 || explicit.value(ConsulOption.ADVERTISE)
                         .flatMap(IpAddress::parse)
                         .equals(parsed)

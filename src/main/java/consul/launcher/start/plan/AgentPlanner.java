@@ -176,7 +176,7 @@ final class AgentPlanner {
         // If the file can't be checked, assume that it exists.
         boolean hasNodeId = !Files.notExists(data.resolve("node-id"));
         return new Host(
-                interfaces::has,
+                NetworkInterfaces::has,
                 interfaces::isOnPhysicalInterface,
                 interfaces::isBesideRouteToHost,
                 network,

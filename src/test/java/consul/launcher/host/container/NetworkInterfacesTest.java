@@ -1,7 +1,6 @@
 package consul.launcher.host.container;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -16,7 +15,7 @@ final class NetworkInterfacesTest {
     @CsvSource({"127.0.0.1, true", "127.0.5.9, true", "::1, true", "192.0.2.1, false", "2001:db8::7, false", "x, false"
     })
     void tellsWhetherAnAddressIsOneOfThisNetworkNamespace(String address, boolean here) {
-        assertEquals(here, new NetworkInterfaces(_ -> fail()).has(address));
+        assertEquals(here, NetworkInterfaces.has(address));
     }
 
     @ParameterizedTest
