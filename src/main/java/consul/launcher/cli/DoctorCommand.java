@@ -3,6 +3,7 @@ package consul.launcher.cli;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.doctor.AgentExam;
+import consul.launcher.cli.doctor.CatalogExam;
 import consul.launcher.cli.doctor.DataExam;
 import consul.launcher.cli.doctor.DoctorReport;
 import consul.launcher.cli.doctor.Ec2Exam;
@@ -12,6 +13,7 @@ import consul.launcher.cli.doctor.ProtectionExam;
 import consul.launcher.cli.doctor.SettingsExam;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.hooks.LifecycleHookExam;
@@ -86,7 +88,8 @@ final class DoctorCommand {
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
-        new AgentExam(settings, role, ec2.tagged(), protections, report)
+        var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
+        new AgentExam(settings, role, ec2.tagged(), protections, catalog, report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
         return report.exitCode();

@@ -3,6 +3,7 @@ package consul.launcher.watch;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
+import consul.launcher.watch.catalog.CatalogPoll;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
@@ -12,9 +13,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Keeps the [HealthFile] of a supervised agent up to date, and restarts a client that hangs. Runs on its own thread,
-/// because it waits a long time for agents that don't answer, and the [PollLoop] must continue meanwhile.
+/// because it waits a long time for agents that don't answer, and the [PollLoop] must continue meanwhile. The
+/// [CatalogPoll] runs here for the same reason: an agent lists no services while its sync waits for a leader.
 final class HealthLoop {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -26,6 +30,7 @@ final class HealthLoop {
 
     private final WatchedAgent agent;
     private final ClientRestarts restarts;
+    private final BooleanSupplier isEnding;
     private final OutageEvidence outage;
     private final ConditionProbe probe;
     private final Log log;
@@ -35,9 +40,10 @@ final class HealthLoop {
     private volatile boolean stopped;
     private boolean passed;
 
-    HealthLoop(WatchedAgent agent, ClientRestarts restarts, Log log) {
+    HealthLoop(WatchedAgent agent, ClientRestarts restarts, BooleanSupplier isEnding, Log log) {
         this.agent = agent;
         this.restarts = restarts;
+        this.isEnding = isEnding;
         this.outage = new OutageEvidence(agent.files(), agent.controls().serverSearch(), agent.clock(), log);
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
@@ -49,21 +55,33 @@ final class HealthLoop {
 
     /// Starts a thread that checks the agent until [#stop] is called.
     void start(Threads threads, ReadinessPoll readiness) {
-        agent.reporting().healthFile().ifPresent(file -> threads.start("health", () -> run(file, readiness)));
+        Optional<HealthFile> healthFile = agent.reporting().healthFile();
+        Optional<CatalogPoll> catalog = agent.reporting().catalog();
+        if (healthFile.isPresent() || catalog.isPresent()) {
+            threads.start("health", () -> run(healthFile, catalog, readiness));
+        }
     }
 
-    private void run(HealthFile file, ReadinessPoll readiness) {
+    private void run(Optional<HealthFile> healthFile, Optional<CatalogPoll> catalog, ReadinessPoll readiness) {
         // Write the file now, because the first check can take many seconds. Without the file, the command `health`
         // asks the agent directly, and has less information than this loop.
-        publish(file, agent.clock().instant());
+        healthFile.ifPresent(file -> publish(file, agent.clock().instant()));
         try {
             while (!stopped) {
-                attempt(file, readiness);
-                Thread.sleep(health.admitted() ? INTERVAL : SHORT_INTERVAL);
+                healthFile.ifPresent(file -> attempt(file, readiness));
+                catalog.ifPresent(poll -> compareCatalog(poll, readiness));
+                Thread.sleep(health.admitted() || healthFile.isEmpty() ? INTERVAL : SHORT_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void compareCatalog(CatalogPoll catalog, ReadinessPoll readiness) {
+        boolean syncs = readiness.isReady() && !isEnding.getAsBoolean();
+        failures.guard(
+                "comparing the catalog with the agent",
+                () -> catalog.poll(syncs, agent.clock().instant()));
     }
 
     private void attempt(HealthFile file, ReadinessPoll readiness) {

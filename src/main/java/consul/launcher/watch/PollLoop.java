@@ -87,7 +87,7 @@ final class PollLoop {
         this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, log);
         this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.restarts = new ClientRestarts(agent.controls().pause(), agent.clock(), log);
-        this.healthLoop = new HealthLoop(agent, restarts, log);
+        this.healthLoop = new HealthLoop(agent, restarts, isEnding, log);
         this.termination = new TerminationPoll(agent, this::endWithInstance, leave::isLeaving, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessPoll(

@@ -5,6 +5,7 @@ import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.host.metadata.TerminationNotices;
+import consul.launcher.watch.catalog.CatalogPoll;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.dispatch.ServerSearch;
@@ -41,11 +42,13 @@ public record WatchedAgent(
     /// @param observations receives what the polls find out about the protections' prerequisites
     /// @param healthFile empty for an agent that health checks don't ask about
     /// @param statusLine empty if no status line is logged
+    /// @param catalog empty for an agent that is neither server nor client
     public record Reporting(
             Set<ApiFeature> features,
             Consumer<Observation> observations,
             Optional<HealthFile> healthFile,
-            Optional<StatusLine> statusLine) {}
+            Optional<StatusLine> statusLine,
+            Optional<CatalogPoll> catalog) {}
 
     /// @param notices EC2's termination notices; empty if this isn't an EC2 instance
     /// @param temporaryDirectory Consul's `TMPDIR`

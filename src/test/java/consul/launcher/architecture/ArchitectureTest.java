@@ -47,6 +47,7 @@ final class ArchitectureTest {
             "agent.command",
             "agent.api",
             "watch.health",
+            "watch.catalog",
             "watch.protection",
             "watch.status",
             "watch.dispatch",

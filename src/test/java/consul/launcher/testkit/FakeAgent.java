@@ -192,15 +192,15 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     private String self() {
-        String raft = "";
+        String stats = "\"serf_lan\": {\"members\": \"" + members.size() + "\"}";
         if (isServer) {
             List<String> servers = new ArrayList<>();
             for (RaftServer one : configuration) {
                 servers.add("{Suffrage:" + (one.voter() ? "Voter" : "Nonvoter") + " ID:" + one.id() + " Address:"
                         + one.address() + "}");
             }
-            raft = """
-                    "raft": {"state": "%s", "term": "%d", "last_log_term": "%d", "last_log_index": "%d",
+            stats += """
+                    , "raft": {"state": "%s", "term": "%d", "last_log_term": "%d", "last_log_index": "%d",
                     "last_snapshot_term": "0", "last_snapshot_index": "0", "commit_index": "%d",
                     "applied_index": "%d", "last_contact": "%s", "latest_configuration": "[%s]"}""".formatted(
                             state,
@@ -214,7 +214,7 @@ public final class FakeAgent implements AutoCloseable {
         }
         return """
                 {"Config": {"NodeName": "%s", "NodeID": "%s", "Datacenter": "dc1", "Server": %s, "Version": "1.8.7"},
-                 "Member": %s, "Meta": {%s}, "Stats": {%s}}""".formatted(name, id, isServer, member(as(Member.Status.ALIVE)), pairs(meta), raft);
+                 "Member": %s, "Meta": {%s}, "Stats": {%s}}""".formatted(name, id, isServer, member(as(Member.Status.ALIVE)), pairs(meta), stats);
     }
 
     private String members() {

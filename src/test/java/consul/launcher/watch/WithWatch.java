@@ -160,7 +160,7 @@ abstract class WithWatch {
                         new ConsulPause(supervisor, files, () -> now, log.log()),
                         operators,
                         () -> new ServerSearch(List.of(), List.of(), List.of())),
-                new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty()),
+                new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty(), Optional.empty()),
                 new WatchedAgent.Stopping(
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// A Consul agent behind its launcher, running on one loopback address.
 public final class LocalAgent {
 
+    /// How the launcher's warning and the problem of `doctor` begin.
+    public static final String CATALOG_WARNING = "the catalog doesn't match this agent";
+
     private static final int ASK_MILLIS = 20_000;
 
     private static final int TAIL_LINES = 15;
@@ -343,6 +346,11 @@ public final class LocalAgent {
     /// As [#put], with a POST.
     public int post(String path, String body) {
         return send("POST", path, body, ASK_MILLIS);
+    }
+
+    /// As [#put], with a DELETE.
+    public int delete(String path) {
+        return send("DELETE", path, "", ASK_MILLIS);
     }
 
     private int send(String method, String path, String body, int millis) {

@@ -280,9 +280,12 @@ public final class LocalCluster implements AutoCloseable {
 
     /// What `consul-launcher` says when it is called in the agent's place, with `plan agent` for example.
     public Running.Finished ask(LocalAgent agent, String... arguments) {
-        return commandOn(agent.spec(), launcherOf(agent.spec()), arguments)
-                .with(agent.environment())
-                .run();
+        return command(agent, arguments).run();
+    }
+
+    /// The command of [#ask], for a caller that changes it, or waits longer.
+    public Command command(LocalAgent agent, String... arguments) {
+        return commandOn(agent.spec(), launcherOf(agent.spec()), arguments).with(agent.environment());
     }
 
     /// Runs a line of shell in the agent's place, as a health check of the type `CMD-SHELL` is run.

@@ -30,10 +30,10 @@ public enum AclRule {
         return resource + " = \"" + access + "\"";
     }
 
-    /// The body of `/v1/internal/acl/authorize`.
+    /// Asks the agent which of these rules a token has.
     ///
     /// @param node the node name to check the rules for agents and nodes against
-    static String requestBody(List<AclRule> rules, String node) {
+    static ApiRequest request(List<AclRule> rules, String node) {
         ArrayNode body = JsonNodeFactory.instance.arrayNode();
         for (AclRule rule : rules) {
             String segment = rule == OPERATOR_READ ? "" : node;
@@ -42,10 +42,13 @@ public enum AclRule {
                     .put("Access", rule.access)
                     .put("Segment", segment);
         }
-        return body.toString();
+        return ApiRequest.post("/v1/internal/acl/authorize")
+                .needing("a valid secret ID")
+                .withBody(body.toString())
+                .accepting(401); // ACLs are off
     }
 
-    /// The rules that the response to [#requestBody] denies. It has one element for each rule, in the same order.
+    /// The rules that the response to [#request] denies. It has one element for each rule, in the same order.
     static Set<AclRule> denied(List<AclRule> asked, String response) throws JsonException {
         Set<AclRule> denied = EnumSet.noneOf(AclRule.class);
         if (response.contains("ACL support disabled")) {

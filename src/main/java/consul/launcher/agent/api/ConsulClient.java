@@ -48,9 +48,9 @@ public final class ConsulClient {
     private static final Duration SNAPSHOT_STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final ApiRequest LEADER = get("/v1/status/leader");
-    private static final ApiRequest SELF = get("/v1/agent/self").needing(AclRule.AGENT_READ);
+    static final ApiRequest SELF = get("/v1/agent/self").needing(AclRule.AGENT_READ);
     private static final ApiRequest LOCAL_SNAPSHOT = forSnapshot(get("/v1/snapshot?stale"));
-    private static final ApiRequest MEMBERS = get("/v1/agent/members").needing(AclRule.NODE_READ);
+    static final ApiRequest MEMBERS = get("/v1/agent/members").needing(AclRule.NODE_READ);
 
     private final AgentTransport transport;
 
@@ -179,7 +179,7 @@ public final class ConsulClient {
         return answer.then(self -> unlessForeign(self.nodeId(), answer));
     }
 
-    private <T> ApiAnswer<T> unlessForeign(String nodeId, ApiAnswer<T> answer) {
+    <T> ApiAnswer<T> unlessForeign(String nodeId, ApiAnswer<T> answer) {
         if (expected == null) {
             return answer;
         }
@@ -221,11 +221,7 @@ public final class ConsulClient {
     /// @param node the agent's node name; empty if it isn't known
     public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, String node) {
         List<AclRule> asked = rules.stream().filter(this::needsPolicy).toList();
-        ApiRequest request = post("/v1/internal/acl/authorize")
-                .needing("a valid secret ID")
-                .withBody(AclRule.requestBody(asked, node))
-                .accepting(401); // ACLs are off
-        return transport.text(request, text -> AclRule.denied(asked, text));
+        return transport.text(AclRule.request(asked, node), text -> AclRule.denied(asked, text));
     }
 
     /// The `agent_recovery` token already grants `agent` read and write, but the request of [#lacking] isn't sent with

@@ -1,5 +1,8 @@
 package consul.launcher.agent.api;
 
+import consul.launcher.agent.config.ConsulOption;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.DataFiles;
 import consul.launcher.common.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +17,26 @@ import java.util.Optional;
 /// @param dataDirectory where Consul keeps the id otherwise
 public record ExpectedNode(Optional<String> given, Path dataDirectory) {
 
+    private static final String FILE = "node-id";
+
     /// The largest file that is read, in bytes. An id has 36.
     private static final long LONGEST = 1024;
+
+    public static ExpectedNode of(ExplicitSettings agent, Path dataDirectory) {
+        return new ExpectedNode(agent.value(ConsulOption.NODE_ID).filter(id -> !id.isEmpty()), dataDirectory);
+    }
+
+    /// Empty if the file is missing, or can't be read.
+    public Optional<String> id() {
+        if (given.isPresent()) {
+            return given;
+        }
+        try {
+            return new DataFiles(dataDirectory).read(FILE).map(String::strip);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 
     /// Why an agent with this id isn't the expected one; empty if it is. Consul writes the file before it answers.
     Optional<String> differs(String nodeId) {
@@ -23,7 +44,7 @@ public record ExpectedNode(Optional<String> given, Path dataDirectory) {
         if (given.isPresent()) {
             return differs(given.get(), nodeId, answers + "this launcher's agent has " + given.get());
         }
-        Path file = dataDirectory.resolve("node-id");
+        Path file = dataDirectory.resolve(FILE);
         try {
             if (Files.size(file) > LONGEST || !Files.isRegularFile(file)) {
                 return Optional.of(file + " holds no node id");

@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.ServerAnswers;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ConsulOption;
@@ -17,12 +18,14 @@ import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
+import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.ForeignServers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ public record AgentExam(
         AgentRole role,
         DescribeInstancesResult tagged,
         ProtectionExam protections,
+        CatalogExam catalog,
         DoctorReport report) {
 
     /// Above the 7 s for which Consul holds a request while it looks for a leader, with time to spare on a busy
@@ -124,6 +128,14 @@ public record AgentExam(
             checkServices(agent, agents.getFirst());
             checkDnsCache(agent, ExplicitSettings.of(agents.getFirst()));
         }
+        checkCatalog(agent, agents.size() == 1 ? agents.getFirst() : List.of());
+    }
+
+    private void checkCatalog(ConsulClient agent, List<String> arguments) {
+        Path data = ExplicitSettings.dataDirectory(arguments)
+                .orElse(settings.container().dataDirectory().value());
+        var probe = new CatalogProbe(agent, ExpectedNode.of(ExplicitSettings.of(arguments), data));
+        catalog.run(probe::observe);
     }
 
     private static ServerAnswers askServers(ConsulClient agent) {

@@ -4,7 +4,7 @@ import consul.launcher.common.variable.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A condition that a protection needs besides its settings, and that can only be checked by trying it.
+/// A condition that a protection or the agent needs besides its settings, and that can only be checked by trying it.
 public enum Prerequisite {
     /// The server knows its EC2 instance.
     EC2_INSTANCE,
@@ -20,6 +20,8 @@ public enum Prerequisite {
     SNAPSHOT_ROUND,
     /// The cluster knows the tokens in the variables.
     TOKENS,
+    /// The catalog's entry for the node matches the agent. No protection depends on it.
+    CATALOG_ENTRY,
     // The launcher's token has the ACL rules for a feature.
     RULES_TO_LEAVE,
     RULES_FOR_LAUNCH_HOOK,

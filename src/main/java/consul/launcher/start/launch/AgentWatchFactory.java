@@ -35,6 +35,8 @@ import consul.launcher.watch.DnsCache;
 import consul.launcher.watch.HealthFile;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.WatchedAgent;
+import consul.launcher.watch.catalog.CatalogPoll;
+import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Dispatcher;
 import consul.launcher.watch.dispatch.OperatorCommand;
@@ -112,7 +114,11 @@ final class AgentWatchFactory {
                 new Dispatcher(operator, room, pause, observations, clock, log),
                 () -> ServerSearch.run(operator, log));
         var reporting = new WatchedAgent.Reporting(
-                features(), observations, healthFile, protections.flatMap(it -> statusLine(client, files, it)));
+                features(),
+                observations,
+                healthFile,
+                protections.flatMap(it -> statusLine(client, files, it)),
+                protections.map(it -> catalogPoll(client, it, clock)));
         var stopping = new WatchedAgent.Stopping(
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 notices(identity),
@@ -176,14 +182,16 @@ final class AgentWatchFactory {
 
     private ConsulClient client(ApiLocation location) {
         ConsulApiSettings api = settings.consulApi();
-        ExpectedNode node = new ExpectedNode(givenNodeId(), data);
-        return ConsulClient.own(location, api, node, API_TIMEOUT, problem -> log.warn(problem.line()));
+        return ConsulClient.own(location, api, expectedNode(), API_TIMEOUT, problem -> log.warn(problem.line()));
     }
 
-    private Optional<String> givenNodeId() {
-        return ExplicitSettings.of(plan.agentArguments())
-                .value("-node-id", "node_id")
-                .filter(id -> !id.isEmpty());
+    private ExpectedNode expectedNode() {
+        return ExpectedNode.of(ExplicitSettings.of(plan.agentArguments()), data);
+    }
+
+    private CatalogPoll catalogPoll(ConsulClient client, ProtectionTracker faults, SteadyClock clock) {
+        var probe = new CatalogProbe(client, expectedNode());
+        return new CatalogPoll(probe::observe, faults::add, clock.instant(), log);
     }
 
     private OperatorCommand operatorCommand(ApiLocation location, Identity identity, SteadyClock clock) {
@@ -199,7 +207,7 @@ final class AgentWatchFactory {
                 variables,
                 identity.instanceId().orElse(""),
                 identity.region().map(Sourced::value).orElse(""),
-                givenNodeId().orElse(""),
+                expectedNode().given().orElse(""),
                 clock.origin());
         return OperatorCommand.of(Session.available(settings.environment()), assignment, plan.hasRoomForOperator());
     }

@@ -8,6 +8,7 @@ public enum Safeguard {
     RAFT_LOG_CHECK("check of the raft log"),
     STEPS_BEFORE_STOP("steps before a server's stop"),
     TERMINATION_NOTICE("watch for a termination notice"),
+    CATALOG_CHECK("check of the catalog"),
     HANG_RESTART("restart of a hung client"),
     CERTIFICATE_RESTART("restart for a certificate"),
     DNS_CACHE_RESTART("restart for the DNS cache"),

@@ -41,6 +41,7 @@ public record SafeguardRules(
             case BOOTSTRAP_WAIT -> agent.expectsServers();
             case EMPTY_CLUSTER_CHECK, CUT_OFF_CHECK, RAFT_LOG_CHECK, STEPS_BEFORE_STOP -> agent.isServer();
             case TERMINATION_NOTICE -> agent.isServer() || settings().agent().leave() == LeaveMode.WITH_INSTANCE;
+            case CATALOG_CHECK -> true;
             case HANG_RESTART, CHECK_HANDOVER -> isClient;
             case CERTIFICATE_RESTART -> isClient && agent.explicit().isOn("auto_encrypt.tls");
             case DNS_CACHE_RESTART -> isClient && hasDnsCache();
@@ -73,7 +74,7 @@ public record SafeguardRules(
             case TERMINATION_NOTICE -> withoutNotices();
             case CERTIFICATE_RESTART -> withoutOtherServers().or(setup::operatorObstacle);
             case CHECK_HANDOVER -> withoutConfigDirectory();
-            case STEPS_BEFORE_STOP, HANG_RESTART, DNS_CACHE_RESTART -> Optional.empty();
+            case STEPS_BEFORE_STOP, CATALOG_CHECK, HANG_RESTART, DNS_CACHE_RESTART -> Optional.empty();
         };
     }
 

@@ -124,7 +124,7 @@ final class WaysOfStartingTest {
         return switch (safeguard) {
             case BOOTSTRAP_WAIT, EMPTY_CLUSTER_CHECK, CUT_OFF_CHECK, RAFT_LOG_CHECK -> SERVER;
             case STEPS_BEFORE_STOP, TERMINATION_NOTICE -> SERVER;
-            case HANG_RESTART, CERTIFICATE_RESTART, DNS_CACHE_RESTART, CHECK_HANDOVER -> CLIENT;
+            case CATALOG_CHECK, HANG_RESTART, CERTIFICATE_RESTART, DNS_CACHE_RESTART, CHECK_HANDOVER -> CLIENT;
         };
     }
 
@@ -136,6 +136,7 @@ final class WaysOfStartingTest {
             case RAFT_LOG_CHECK -> agent.profile().comparesLogs();
             case STEPS_BEFORE_STOP -> agent.profile().isServer();
             case TERMINATION_NOTICE -> agent.stopping().notices().isPresent();
+            case CATALOG_CHECK -> agent.reporting().catalog().isPresent();
             case HANG_RESTART -> !agent.profile().isServer();
             case CERTIFICATE_RESTART -> agent.clientSetup().start() instanceof CertificateWait;
             case DNS_CACHE_RESTART -> agent.clientSetup().dnsCache() != DnsCache.OFF;

@@ -1,0 +1,126 @@
+package consul.launcher.watch.catalog;
+
+import consul.launcher.agent.api.AclRule;
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.CatalogClient;
+import consul.launcher.agent.api.CatalogClient.Entry;
+import consul.launcher.agent.api.CatalogClient.LocalNode;
+import consul.launcher.agent.api.CatalogClient.Token;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.common.settings.ConsulApiSettings.Address;
+import consul.launcher.common.time.PollBackoff;
+import consul.launcher.host.container.NetworkInterfaces;
+import java.util.Optional;
+import java.util.Set;
+
+/// Makes a [CatalogObservation] with two reads at the leader, or at most three if something differs.
+public final class CatalogProbe {
+
+    /// Consul logs each request with an unknown token, so a denied token is tried less and less often.
+    private static final int MAX_SKIPPED_OBSERVATIONS = 7;
+
+    private final ConsulClient agent;
+    private final ExpectedNode expected;
+    private final WithToken launcherToken;
+    private final WithToken defaultToken;
+
+    /// Consul logs each denial of `/v1/agent/self`, so it isn't asked again where the members tell the same.
+    private boolean isSelfDenied;
+
+    /// @param expected identifies the agent for a token without the rule `agent`
+    public CatalogProbe(ConsulClient agent, ExpectedNode expected) {
+        this.agent = agent;
+        this.expected = expected;
+        this.launcherToken = new WithToken(new CatalogClient(agent, Token.LAUNCHER));
+        this.defaultToken = new WithToken(new CatalogClient(agent, Token.DEFAULT));
+    }
+
+    /// The launcher's token is often the agent token, whose fault may be what is to be found. So the default token is
+    /// tried too.
+    public ApiAnswer<CatalogObservation> observe() {
+        ApiAnswer<CatalogObservation> answer = launcherToken.observe();
+        return answer instanceof ApiAnswer.Denied ? defaultToken.observe() : answer;
+    }
+
+    private ApiAnswer<LocalNode> identify(CatalogClient client) {
+        Optional<String> id = expected.id().filter(_ -> isOnThisHost(agent.address()));
+        if (id.isEmpty()) {
+            return client.self();
+        }
+        if (!isSelfDenied) {
+            ApiAnswer<LocalNode> self = client.self();
+            if (!(self instanceof ApiAnswer.Denied)) {
+                return self;
+            }
+            isSelfDenied = true;
+        }
+        return client.member(id.get());
+    }
+
+    /// Another host's agent would list this node among its members too, but has other services.
+    private static boolean isOnThisHost(Address api) {
+        return !(api instanceof Address.Tcp tcp) || tcp.host().equals("localhost") || NetworkInterfaces.has(tcp.host());
+    }
+
+    private static <T> ApiAnswer<T> nodeIsHidden() {
+        return new ApiAnswer.Denied<>(AclRule.NODE_READ.text());
+    }
+
+    /// The observations with one token.
+    private final class WithToken {
+
+        private final CatalogClient client;
+        private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_OBSERVATIONS);
+
+        /// Of the last observation. The agent's description is large, and is read again only if something differs.
+        private Optional<LocalNode> known = Optional.empty();
+
+        WithToken(CatalogClient client) {
+            this.client = client;
+        }
+
+        ApiAnswer<CatalogObservation> observe() {
+            if (backoff.skipsPoll()) {
+                return nodeIsHidden();
+            }
+            ApiAnswer<LocalNode> node = known.isPresent() ? new ApiAnswer.Ok<>(known.get()) : identify(client);
+            ApiAnswer<CatalogObservation> answer = node.then(this::read).then(this::confirm);
+            known = answer.toOptional().map(CatalogObservation::node);
+            if (answer instanceof ApiAnswer.Denied) {
+                backoff.failed();
+            } else {
+                backoff.reset();
+            }
+            return answer;
+        }
+
+        private ApiAnswer<CatalogObservation> read(LocalNode node) {
+            return client.localServices()
+                    .then(services -> client.entry(node.name()).then(entry -> readSerfHealth(node, services, entry)));
+        }
+
+        private ApiAnswer<CatalogObservation> readSerfHealth(
+                LocalNode node, Set<String> services, Optional<Entry> entry) {
+            if (entry.isEmpty()) {
+                return new ApiAnswer.Ok<>(new CatalogObservation(node, services, Set.of(), entry, Optional.empty()));
+            }
+            return client.serfHealth(node.name())
+                    .map(check -> new CatalogObservation(node, services, Set.of(), entry, check));
+        }
+
+        /// Rules out that a difference comes from a change during the observation, or from ACLs.
+        private ApiAnswer<CatalogObservation> confirm(CatalogObservation seen) {
+            if (seen.matches()) {
+                return new ApiAnswer.Ok<>(seen);
+            }
+            return client.localServices()
+                    .then(services -> identify(client).map(node -> seen.confirmedBy(node, services)))
+                    .then(this::unlessHidden);
+        }
+
+        private ApiAnswer<CatalogObservation> unlessHidden(CatalogObservation seen) {
+            return client.mayRead(seen.node()).then(mayRead -> mayRead ? new ApiAnswer.Ok<>(seen) : nodeIsHidden());
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package consul.launcher.watch.catalog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Unchecked;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What one observation shows of real agents, without the minutes for which a difference must last.
+@Tag("slow")
+final class CatalogProbeConsulIT extends CatalogFaults {
+
+    CatalogProbeConsulIT() {
+        super("127.0.231.", "exec");
+    }
+
+    @Override
+    void awaitFault(LocalCluster cluster, LocalAgent client, String difference, String remedy) {
+        Problem found = LocalCluster.value(
+                () -> difference + " in " + observe(client),
+                () -> match(client)
+                        .difference()
+                        .filter(problem -> problem.what().contains(difference)));
+        assertTrue(found.remedy().contains(remedy), found::line);
+    }
+
+    @Override
+    void awaitMatch(LocalCluster cluster, LocalAgent client) {
+        LocalCluster.until(
+                () -> "a match, not " + observe(client), () -> match(client).matches());
+    }
+
+    @Test
+    void matchesAServerAndItsSidecarProxyJustAfterARegistration() {
+        LocalAgent server = plain.agents().getFirst();
+        awaitMatch(plain, server);
+
+        assertEquals(200, server.put("/v1/agent/service/register", json(WITH_SIDECAR)));
+
+        CatalogObservation seen = observe(server).toOptional().orElseThrow();
+        assertEquals(Set.of("a/b~c", "a/b~c-sidecar-proxy"), seen.services());
+        assertEquals(Set.of(), seen.differences());
+        String said = plain.ask(server, "doctor").exits(0).stdout();
+        assertTrue(said.contains("catalog     ok"), said);
+    }
+
+    @Test
+    void comparesOnlyTheServicesThatTheTokenMayRead() {
+        Token narrow = createToken(OF_ONE_SERVICE);
+        LocalAgent client = startWithAcls(31, narrow.secret(), createToken(ofAgents("")));
+        register(client, "open");
+        register(client, "secret");
+
+        awaitMatch(withAcls, client);
+
+        assertEquals(
+                Set.of("open-1"), observe(client).toOptional().orElseThrow().services());
+    }
+
+    @Test
+    void knowsNothingOfANodeThatTheTokenMayNotRead() {
+        Token blind = createToken("agent_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' }");
+        LocalAgent client = start(
+                withAcls,
+                32,
+                blind.secret(),
+                acls("agent = '" + createToken(ofAgents("")).secret() + "'"));
+        register(client, "hidden");
+
+        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+    }
+
+    @Test
+    void knowsNothingIfOnlyTheServersHaveAcls() {
+        assertInstanceOf(ApiAnswer.Denied.class, observe(start(withAcls, 33, "")));
+    }
+
+    private static CatalogMatch match(LocalAgent agent) {
+        return observe(agent)
+                .toOptional()
+                .map(seen -> CatalogMatch.UNKNOWN.after(seen, Instant.EPOCH))
+                .orElse(CatalogMatch.UNKNOWN);
+    }
+
+    private static ApiAnswer<CatalogObservation> observe(LocalAgent agent) {
+        var address = new ConsulApiSettings.Address.Tcp(false, agent.spec().address(), 8500);
+        ConsulApiSettings settings = ConsulApiSettings.from(new Environment(agent.environment()));
+        ConsulClient client = Unchecked.io(() -> new ConsulClient(address, settings, Eventually.PATIENCE));
+        return new CatalogProbe(client, new ExpectedNode(Optional.empty(), agent.data())).observe();
+    }
+}

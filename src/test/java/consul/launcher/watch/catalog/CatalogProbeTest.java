@@ -1,0 +1,106 @@
+package consul.launcher.watch.catalog;
+
+import static consul.launcher.testkit.MockServers.reply;
+import static consul.launcher.watch.catalog.CatalogFaults.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.Member;
+import consul.launcher.testkit.FakeAgent;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CatalogProbeTest {
+
+    private static final String SELF = "/v1/agent/self";
+    private static final String SERVICES = "/v1/agent/services";
+    private static final String WEB = json("{'web': {'ID': 'web'}}");
+
+    @AutoClose
+    private final FakeAgent agent = new FakeAgent("1", 1);
+
+    private final String entry = "/v1/catalog/node-services/" + agent.name;
+    private final CatalogProbe probe = probeOf(agent.id);
+
+    @BeforeEach
+    void matchTheCatalog() {
+        agent.members = List.of(agent.as(Member.Status.ALIVE));
+        agent.keys.put(SERVICES, "{}");
+        agent.keys.put(entry, json("{'Node': {'ID': 'id-1', 'Meta': {'ID': 'x'}}, 'Services': null}"));
+        agent.keys.put(
+                "/v1/health/node/" + agent.name, json("[{'Status': 'passing', 'CreateIndex': 1, 'ModifyIndex': 1}]"));
+        agent.keys.put("/v1/catalog/service/consul", "[{}]");
+        agent.keys.put("/v1/internal/acl/authorize", json("[{'Allow': true}]"));
+    }
+
+    @Test
+    void readsTwiceAtTheServersOrThriceIfSomethingDiffers() {
+        assertEquals(Set.of(), differences());
+        assertEquals(2, agent.asked.size() - agent.asked("/v1/agent/"));
+
+        agent.asked.clear();
+        agent.keys.put(SERVICES, WEB);
+        assertEquals(Set.of(new Difference(Difference.Kind.MISSING_SERVICE, "web")), differences());
+        assertEquals(3, agent.asked.size() - agent.asked("/v1/agent/"));
+        assertEquals(0, agent.asked("/v1/agent/members"));
+    }
+
+    @Test
+    void ignoresAServiceThatIsRemovedDuringTheObservation() {
+        agent.next.put(SERVICES, reply(200, WEB));
+
+        assertEquals(Set.of(), differences());
+    }
+
+    @Test
+    void asksOnlyOnceForADescriptionThatIsDenied() {
+        agent.denied.add(SELF);
+        agent.keys.put(SERVICES, WEB);
+
+        assertEquals(1, differences().size());
+        assertEquals(1, differences().size());
+        assertEquals(1, agent.asked(SELF));
+    }
+
+    @Test
+    void triesUnknownTokensLessAndLessOften() {
+        agent.denied.add("/");
+        for (int i = 0; i < 40; i++) {
+            assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
+        }
+
+        assertTrue(agent.asked.size() <= 20, agent.asked::toString);
+    }
+
+    @Test
+    void knowsNothingIfAnotherAgentAnswers() {
+        assertInstanceOf(ApiAnswer.Foreign.class, probeOf("another").observe());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "<html>", "{\"Node\": {\"ID\": \"id-1\"}, \"Services\": ["})
+    void knowsNothingFromADamagedAnswer(String text) {
+        agent.keys.put(entry, text);
+
+        assertInstanceOf(ApiAnswer.Refused.class, probe.observe());
+    }
+
+    private Set<Difference> differences() {
+        return probe.observe().toOptional().orElseThrow().differences();
+    }
+
+    private CatalogProbe probeOf(String nodeId) {
+        var expected = new ExpectedNode(Optional.of(nodeId), Path.of("unused"));
+        return new CatalogProbe(agent.own(expected), expected);
+    }
+}
