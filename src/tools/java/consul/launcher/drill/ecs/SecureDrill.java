@@ -33,6 +33,10 @@ public final class SecureDrill {
     /// The leader compares its policies every five minutes.
     private static final Duration LONGEST_WIDE_POLICY = Duration.ofMinutes(7);
 
+    /// In these, Consul repairs each difference between the catalog and an agent by itself.
+    private static final Set<Scenario> WITH_SOUND_CATALOG =
+            Set.of(Scenario.ECS_DEPLOYMENT, Scenario.ECS_STANDBY, Scenario.ECS_OUTAGE, Scenario.ECS_RESTORED);
+
     private static final DocPage PAGE = new DocPage(Path.of("docs/rotation.md"));
     private static final String AGENT = "CONSUL_ACL_AGENT_TOKEN";
     private static final String DEFAULT = "CONSUL_ACL_DEFAULT_TOKEN";
@@ -71,6 +75,18 @@ public final class SecureDrill {
             case RESTORED_LOCKS -> RestoredLocks.form(stage).play(secret(MANAGEMENT));
             default -> playUnderEcs(scenario);
         }
+        if (WITH_SOUND_CATALOG.contains(scenario)) {
+            stage.figure("warnings that the catalog doesn't match", catalogWarnings(), 0);
+        }
+    }
+
+    /// The tasks of one instance share a log.
+    private long catalogWarnings() {
+        return cluster.agents().stream()
+                .flatMap(agent -> agent.log().lines())
+                .filter(line -> line.contains(LocalAgent.CATALOG_WARNING))
+                .distinct()
+                .count();
     }
 
     private void secure() {
