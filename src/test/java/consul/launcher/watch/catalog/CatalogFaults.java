@@ -186,7 +186,7 @@ abstract class CatalogFaults {
 
     /// Registers the service with the id `NAME-1`, and waits until the catalog has it.
     static void register(LocalAgent client, String name) {
-        String node = json("'Address':'" + client.spec().address() + "'");
+        String node = json("'" + client.spec().address() + "'");
         String service = json("{'Name': '%1$s', 'ID': '%1$s-1'}".formatted(name));
         LocalCluster.until(client::logTail, () -> client.put("/v1/agent/service/register", service) == 200);
         awaitInCatalog(client, "/v1/catalog/service/" + name, node);

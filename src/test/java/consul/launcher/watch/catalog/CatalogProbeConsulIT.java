@@ -1,9 +1,9 @@
 package consul.launcher.watch.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
@@ -15,14 +15,22 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Unchecked;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What one observation shows of real agents, without the minutes for which a difference must last.
 @Tag("slow")
 final class CatalogProbeConsulIT extends CatalogFaults {
+
+    private static final ApiAnswer<CatalogObservation> HIDDEN = new ApiAnswer.Denied<>(AclRule.NODE_READ.text());
+    private static final Pattern NODE_ID = Pattern.compile("flag -node-id=(\\S+)");
+
+    private final Map<LocalAgent, ConsulClient> clients = new ConcurrentHashMap<>();
 
     CatalogProbeConsulIT() {
         super("127.0.231.", "exec");
@@ -81,25 +89,35 @@ final class CatalogProbeConsulIT extends CatalogFaults {
                 acls("agent = '" + createToken(ofAgents("")).secret() + "'"));
         register(client, "hidden");
 
-        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+        assertEquals(HIDDEN, observe(client));
     }
 
     @Test
     void knowsNothingIfOnlyTheServersHaveAcls() {
-        assertInstanceOf(ApiAnswer.Denied.class, observe(start(withAcls, 33, "")));
+        assertEquals(HIDDEN, observe(start(withAcls, 33, "")));
     }
 
-    private static CatalogMatch match(LocalAgent agent) {
+    private CatalogMatch match(LocalAgent agent) {
         return observe(agent)
                 .toOptional()
                 .map(seen -> CatalogMatch.UNKNOWN.after(seen, Instant.EPOCH))
                 .orElse(CatalogMatch.UNKNOWN);
     }
 
-    private static ApiAnswer<CatalogObservation> observe(LocalAgent agent) {
+    /// A new probe each time, since one that was denied skips observations.
+    private ApiAnswer<CatalogObservation> observe(LocalAgent agent) {
+        ConsulClient client = clients.computeIfAbsent(agent, CatalogProbeConsulIT::connect);
+        return new CatalogProbe(client, new ExpectedNode(derivedNodeId(agent), agent.data())).observe();
+    }
+
+    private static ConsulClient connect(LocalAgent agent) {
         var address = new ConsulApiSettings.Address.Tcp(false, agent.spec().address(), 8500);
         ConsulApiSettings settings = ConsulApiSettings.from(new Environment(agent.environment()));
-        ConsulClient client = Unchecked.io(() -> new ConsulClient(address, settings, Eventually.PATIENCE));
-        return new CatalogProbe(client, new ExpectedNode(Optional.empty(), agent.data())).observe();
+        return Unchecked.io(() -> new ConsulClient(address, settings, Eventually.PATIENCE));
+    }
+
+    /// An id that the launcher passes as a flag isn't in the data directory.
+    private static Optional<String> derivedNodeId(LocalAgent agent) {
+        return NODE_ID.matcher(agent.log()).results().map(flag -> flag.group(1)).findFirst();
     }
 }
