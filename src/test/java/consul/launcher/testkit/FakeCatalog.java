@@ -50,7 +50,8 @@ public final class FakeCatalog {
                 new LocalNode("web", OWN_ID, members, /* hasAcls= */ false),
                 local,
                 Set.of(),
-                Optional.of(new Entry(nodeId, registered)).filter(_ -> hasNode),
+                Optional.of(new Entry(nodeId, registered, /* isFiltered= */ false))
+                        .filter(_ -> hasNode),
                 Optional.of(check).filter(_ -> hasNode && hasSerfHealth)));
     }
 }

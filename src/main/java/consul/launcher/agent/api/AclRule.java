@@ -15,7 +15,8 @@ public enum AclRule {
     AGENT_WRITE("agent", "write"),
     NODE_READ("node", "read"),
     OPERATOR_READ("operator", "read"),
-    OPERATOR_WRITE("operator", "write");
+    OPERATOR_WRITE("operator", "write"),
+    SERVICE_READ("service", "read");
 
     private final String resource;
     private final String access;
@@ -32,11 +33,11 @@ public enum AclRule {
 
     /// Asks the agent which of these rules a token has.
     ///
-    /// @param node the node name to check the rules for agents and nodes against
-    static ApiRequest request(List<AclRule> rules, String node) {
+    /// @param name the name of the agent, node or service to check the rules against
+    static ApiRequest request(List<AclRule> rules, String name) {
         ArrayNode body = JsonNodeFactory.instance.arrayNode();
         for (AclRule rule : rules) {
-            String segment = rule == OPERATOR_READ ? "" : node;
+            String segment = rule == OPERATOR_READ ? "" : name;
             body.addObject()
                     .put("Resource", rule.resource)
                     .put("Access", rule.access)

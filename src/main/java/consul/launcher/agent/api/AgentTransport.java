@@ -172,7 +172,7 @@ final class AgentTransport {
         });
     }
 
-    private <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
+    <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
         return withEachToken(
                 request,
                 (http, call, limit) -> http.stream(call, limit, response -> answer(request, response, parser)));

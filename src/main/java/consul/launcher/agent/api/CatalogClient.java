@@ -8,6 +8,7 @@ import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.json.JsonList;
 import consul.launcher.common.json.JsonMembers;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,14 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import okhttp3.Response;
 
-/// Reads a node and its services from its agent and from the catalog. Consul leaves out what a token may not read, so
-/// only answers to the same token can be compared. The leader answers for the catalog, since another server may be
-/// behind.
+/// Reads a node and its services from its agent and from the catalog. The leader answers for the catalog, since another
+/// server may be behind. Both leave out what the token may not read, each by its own ACL settings.
 public record CatalogClient(ConsulClient agent, Token token) {
 
     private static final Pattern LOCAL_SERVICE_ID = Pattern.compile("/[^/]*/ID");
     private static final Pattern CATALOG_SERVICE_ID = Pattern.compile("/Services/[0-9]+/ID");
+
+    /// Sent since Consul 1.11, but not for the anonymous token.
+    private static final String FILTERED = "X-Consul-Results-Filtered-By-ACLs";
 
     public enum Token {
         LAUNCHER,
@@ -40,7 +44,8 @@ public record CatalogClient(ConsulClient agent, Token token) {
     ///
     /// @param nodeId empty if the node was last registered without one
     /// @param services their ids
-    public record Entry(String nodeId, Set<String> services) {}
+    /// @param isFiltered whether the leader says that it has left services out
+    public record Entry(String nodeId, Set<String> services, boolean isFiltered) {}
 
     /// The check that the leader keeps for each member of the gossip pool.
     ///
@@ -87,15 +92,23 @@ public record CatalogClient(ConsulClient agent, Token token) {
 
     /// The ids of the agent's own services.
     public ApiAnswer<Set<String>> localServices() {
-        return ids(get("/v1/agent/services").needing("service = \"read\"")).map(ids -> at(LOCAL_SERVICE_ID, ids));
+        ApiRequest request = get("/v1/agent/services").needing(AclRule.SERVICE_READ);
+        return agent.transport().send(authorized(request), response -> at(LOCAL_SERVICE_ID, idsIn(response)));
     }
 
     /// Empty if the catalog lacks the node, or hides it. `/v1/catalog/node` won't do: it applies ACLs to a service's
     /// id, while the agent applies them to its name (`filterNodeServices` in Consul's source).
     public ApiAnswer<Optional<Entry>> entry(String node) {
-        return ids(get("/v1/catalog/node-services/" + encode(node) + "?leader").needing(AclRule.NODE_READ))
-                .map(ids ->
-                        Optional.ofNullable(ids.get("/Node/ID")).map(id -> new Entry(id, at(CATALOG_SERVICE_ID, ids))));
+        ApiRequest request =
+                get("/v1/catalog/node-services/" + encode(node) + "?leader").needing(AclRule.NODE_READ);
+        return agent.transport().send(authorized(request), CatalogClient::entryIn);
+    }
+
+    private static Optional<Entry> entryIn(Response response) throws IOException, JsonException {
+        Map<String, String> ids = idsIn(response);
+        boolean isFiltered = Boolean.parseBoolean(response.header(FILTERED));
+        return Optional.ofNullable(ids.get("/Node/ID"))
+                .map(id -> new Entry(id, at(CATALOG_SERVICE_ID, ids), isFiltered));
     }
 
     public ApiAnswer<Optional<SerfHealth>> serfHealth(String node) {
@@ -105,21 +118,26 @@ public record CatalogClient(ConsulClient agent, Token token) {
                 .map(checks -> checks.stream().findFirst());
     }
 
-    /// Whether the token may read the node. An agent without ACLs can't tell whether the servers have them. It then
-    /// counts if they show their own service.
-    public ApiAnswer<Boolean> mayRead(LocalNode node) {
+    /// Whether the leader shows the token the servers' own service, which takes the rules for nodes and services. The
+    /// agent can't be asked for that: it may allow what the servers deny.
+    public ApiAnswer<Boolean> leaderShowsServers() {
+        ApiRequest request = get("/v1/catalog/service/consul?leader").needing(AclRule.NODE_READ);
+        return agent.transport().stream(authorized(request), body -> JsonList.forEach(body, _ -> {}) > 0);
+    }
+
+    /// Whether the agent shows the token each service that no rule names.
+    public ApiAnswer<Boolean> agentShowsServices(LocalNode node) {
         if (!node.hasAcls()) {
-            ApiRequest servers = get("/v1/catalog/service/consul?leader").needing(AclRule.NODE_READ);
-            return agent.transport().stream(authorized(servers), body -> JsonList.forEach(body, _ -> {}) > 0);
+            return new ApiAnswer.Ok<>(true);
         }
-        List<AclRule> rules = List.of(AclRule.NODE_READ);
+        List<AclRule> rules = List.of(AclRule.SERVICE_READ);
         return agent.transport()
-                .text(authorized(AclRule.request(rules, node.name())), text -> AclRule.denied(rules, text))
+                .text(authorized(AclRule.request(rules, "")), text -> AclRule.denied(rules, text))
                 .map(Set::isEmpty);
     }
 
-    private ApiAnswer<Map<String, String>> ids(ApiRequest request) {
-        return agent.transport().stream(authorized(request), body -> JsonMembers.named("ID", body));
+    private static Map<String, String> idsIn(Response response) throws IOException, JsonException {
+        return JsonMembers.named("ID", response.body().charStream());
     }
 
     private static Set<String> at(Pattern place, Map<String, String> byPointer) {

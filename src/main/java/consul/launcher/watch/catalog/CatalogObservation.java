@@ -45,6 +45,15 @@ public record CatalogObservation(
         return found;
     }
 
+    /// Whether the catalog lacks the node, or a service of the agent.
+    boolean catalogLacksSomething() {
+        return entry.isEmpty() || has(Kind.MISSING_SERVICE);
+    }
+
+    boolean has(Kind kind) {
+        return differences().stream().anyMatch(difference -> difference.kind() == kind);
+    }
+
     /// The same observation, with what the agent has said after the catalog's answer.
     CatalogObservation confirmedBy(LocalNode laterNode, Set<String> laterServices) {
         Set<String> changed = new HashSet<>(onlyIn(services, laterServices));

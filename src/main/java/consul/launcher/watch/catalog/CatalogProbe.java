@@ -63,8 +63,8 @@ public final class CatalogProbe {
         return !(api instanceof Address.Tcp tcp) || tcp.host().equals("localhost") || NetworkInterfaces.has(tcp.host());
     }
 
-    private static <T> ApiAnswer<T> nodeIsHidden() {
-        return new ApiAnswer.Denied<>(AclRule.NODE_READ.text());
+    private static <T> ApiAnswer<T> hidden() {
+        return new ApiAnswer.Denied<>(AclRule.NODE_READ.text() + " and " + AclRule.SERVICE_READ.text());
     }
 
     /// The observations with one token.
@@ -82,7 +82,7 @@ public final class CatalogProbe {
 
         ApiAnswer<CatalogObservation> observe() {
             if (backoff.skipsPoll()) {
-                return nodeIsHidden();
+                return hidden();
             }
             ApiAnswer<LocalNode> node = known.isPresent() ? new ApiAnswer.Ok<>(known.get()) : identify(client);
             ApiAnswer<CatalogObservation> answer = node.then(this::read).then(this::confirm);
@@ -116,11 +116,25 @@ public final class CatalogProbe {
             }
             return client.localServices()
                     .then(services -> identify(client).map(node -> seen.confirmedBy(node, services)))
-                    .then(this::unlessHidden);
+                    .then(this::unlessAgentHides)
+                    .then(this::unlessLeaderHides);
         }
 
-        private ApiAnswer<CatalogObservation> unlessHidden(CatalogObservation seen) {
-            return client.mayRead(seen.node()).then(mayRead -> mayRead ? new ApiAnswer.Ok<>(seen) : nodeIsHidden());
+        private ApiAnswer<CatalogObservation> unlessLeaderHides(CatalogObservation seen) {
+            if (!seen.catalogLacksSomething()) {
+                return new ApiAnswer.Ok<>(seen);
+            }
+            if (seen.entry().filter(Entry::isFiltered).isPresent()) {
+                return hidden();
+            }
+            return client.leaderShowsServers().then(shows -> shows ? new ApiAnswer.Ok<>(seen) : hidden());
+        }
+
+        private ApiAnswer<CatalogObservation> unlessAgentHides(CatalogObservation seen) {
+            if (!seen.has(Difference.Kind.LEFTOVER_SERVICE)) {
+                return new ApiAnswer.Ok<>(seen);
+            }
+            return client.agentShowsServices(seen.node()).then(shows -> shows ? new ApiAnswer.Ok<>(seen) : hidden());
         }
     }
 }

@@ -47,12 +47,12 @@ record Difference(Kind kind, String id) {
             case NODE_ID ->
                 new Problem(
                         "has another node id there (" + ids + "), so this agent can register nothing",
-                        "if another agent has this name, give each its own; otherwise, on a client, run 'consul leave' and start it again (a kill doesn't help)");
+                        "if another agent has this name, give each its own; otherwise, on a client, run 'consul leave' and start it again (a kill doesn't help); on a server, deregister the node from the catalog");
             case SERF_HEALTH -> describeSerfHealth(seen);
             case LEFTOVER_SERVICE ->
                 new Problem(
                         "has services there that the agent doesn't have (" + ids + ")",
-                        "with ACLs, check that the agent token exists and may write this node: replace the token, widen its policy, or give -node a name that it covers; a restart alone doesn't help");
+                        "with ACLs, check that the agent token exists, and may write this node and read its services: replace the token, widen its policy, or give -node a name that it covers; a restart alone doesn't help");
             case MISSING_SERVICE ->
                 new Problem(
                         "lacks services there that the agent has (" + ids + ")",

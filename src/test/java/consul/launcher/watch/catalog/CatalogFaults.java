@@ -51,12 +51,16 @@ abstract class CatalogFaults {
     void startServers(@TempDir Path directory) {
         plain = LocalCluster.ofBuiltLauncher(directory, List.of(subnet + 11));
         withAcls = LocalCluster.ofBuiltLauncher(directory, List.of(subnet + 12));
-        withAcls.useToken(MANAGEMENT);
         plain.start(LocalAgent.Spec.server(instance(11), subnet + 11));
-        withAcls.start(
-                LocalAgent.Spec.server(instance(12), subnet + 12), Map.of(), acls("master = '" + MANAGEMENT + "'"));
+        formWithAcls(withAcls, 12, "deny");
         plain.awaitFormed();
-        withAcls.awaitFormed();
+    }
+
+    void formWithAcls(LocalCluster cluster, int number, String defaultPolicy) {
+        cluster.useToken(MANAGEMENT);
+        String acls = acls(defaultPolicy, "master = '" + MANAGEMENT + "'");
+        cluster.start(LocalAgent.Spec.server(instance(number), subnet + number), Map.of(), acls);
+        cluster.awaitFormed();
     }
 
     @AfterAll
@@ -135,9 +139,8 @@ abstract class CatalogFaults {
 
         awaitFault(withAcls, client, LEFTOVER, "widen its policy");
 
-        assertEquals(
-                200,
-                server().put("/v1/acl/token/" + agentToken.accessor(), agentToken.body(createPolicy(ofAgents("i-")))));
+        String widened = agentToken.body(createPolicy(server(), ofAgents("i-")));
+        assertEquals(200, server().put("/v1/acl/token/" + agentToken.accessor(), widened));
         awaitMatch(withAcls, client);
     }
 
@@ -173,7 +176,7 @@ abstract class CatalogFaults {
     LocalAgent startWithAcls(int number, String launcherToken, Token agentToken) {
         String tokens = "agent = '%s', default = '%s'"
                 .formatted(agentToken.secret(), createToken(OF_APPLICATIONS).secret());
-        return start(withAcls, number, launcherToken, acls(tokens));
+        return start(withAcls, number, launcherToken, acls("deny", tokens));
     }
 
     LocalAgent start(LocalCluster cluster, int number, String launcherToken, String... arguments) {
@@ -205,15 +208,19 @@ abstract class CatalogFaults {
     }
 
     Token createToken(String rules) {
+        return createToken(server(), rules);
+    }
+
+    static Token createToken(LocalAgent server, String rules) {
         var token = new Token(UUID.randomUUID().toString(), UUID.randomUUID().toString());
-        assertEquals(200, server().put("/v1/acl/token", token.body(createPolicy(rules))));
+        assertEquals(200, server.put("/v1/acl/token", token.body(createPolicy(server, rules))));
         return token;
     }
 
-    private String createPolicy(String rules) {
+    private static String createPolicy(LocalAgent server, String rules) {
         String name = "p" + UUID.randomUUID();
         String policy = json("{'Name': '%s', 'Rules': '%s'}".formatted(name, rules.replace("'", "\\'")));
-        LocalCluster.until(server()::logTail, () -> server().put("/v1/acl/policy", policy) == 200);
+        LocalCluster.until(server::logTail, () -> server.put("/v1/acl/policy", policy) == 200);
         return name;
     }
 
@@ -222,9 +229,9 @@ abstract class CatalogFaults {
                 .formatted(prefix);
     }
 
-    static String acls(String tokens) {
-        return json("-hcl=primary_datacenter = 'dc1' acl { enabled = true, default_policy = 'deny', tokens { " + tokens
-                + " } }");
+    static String acls(String defaultPolicy, String tokens) {
+        return json("-hcl=primary_datacenter = 'dc1' acl { enabled = true, default_policy = '%s', tokens { %s } }"
+                .formatted(defaultPolicy, tokens));
     }
 
     private LocalAgent server() {

@@ -1,9 +1,9 @@
 package consul.launcher.watch.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
@@ -14,7 +14,9 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Unchecked;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,12 +24,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What one observation shows of real agents, without the minutes for which a difference must last.
 @Tag("slow")
 final class CatalogProbeConsulIT extends CatalogFaults {
 
-    private static final ApiAnswer<CatalogObservation> HIDDEN = new ApiAnswer.Denied<>(AclRule.NODE_READ.text());
     private static final Pattern NODE_ID = Pattern.compile("flag -node-id=(\\S+)");
 
     private final Map<LocalAgent, ConsulClient> clients = new ConcurrentHashMap<>();
@@ -86,15 +90,42 @@ final class CatalogProbeConsulIT extends CatalogFaults {
                 withAcls,
                 32,
                 blind.secret(),
-                acls("agent = '" + createToken(ofAgents("")).secret() + "'"));
+                acls("deny", "agent = '" + createToken(ofAgents("")).secret() + "'"));
         register(client, "hidden");
 
-        assertEquals(HIDDEN, observe(client));
+        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
     }
 
     @Test
     void knowsNothingIfOnlyTheServersHaveAcls() {
-        assertEquals(HIDDEN, observe(start(withAcls, 33, "")));
+        assertInstanceOf(ApiAnswer.Denied.class, observe(start(withAcls, 33, "")));
+    }
+
+    /// A client without `default_policy` allows everything.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            34 | agent_prefix '' { policy = 'read' }
+            35 | node_prefix '' { policy = 'read' }
+            """)
+    void knowsNothingIfTheClientAllowsWhatTheServersDeny(int number, String rules) {
+        String agentToken = createToken(ofAgents("")).secret();
+        String acls = acls("allow", "agent = '" + agentToken + "'");
+        LocalAgent client = start(withAcls, number, createToken(rules).secret(), acls);
+        register(client, "hidden");
+
+        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+    }
+
+    @Test
+    void knowsNothingIfTheClientDeniesWhatTheServersAllow(@TempDir Path directory) {
+        try (LocalCluster lax = LocalCluster.ofBuiltLauncher(directory, List.of("127.0.231.13"))) {
+            formWithAcls(lax, 13, "allow");
+            Token blind = createToken(lax.agents().getFirst(), "node_prefix '' { policy = 'read' }");
+            LocalAgent client = start(lax, 36, blind.secret(), acls("deny", ""));
+            register(client, "hidden");
+
+            assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+        }
     }
 
     private CatalogMatch match(LocalAgent agent) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,6 @@ final class CatalogProbeTest {
         agent.keys.put(
                 "/v1/health/node/" + agent.name, json("[{'Status': 'passing', 'CreateIndex': 1, 'ModifyIndex': 1}]"));
         agent.keys.put("/v1/catalog/service/consul", "[{}]");
-        agent.keys.put("/v1/internal/acl/authorize", json("[{'Allow': true}]"));
     }
 
     @Test
@@ -60,6 +60,18 @@ final class CatalogProbeTest {
         agent.next.put(SERVICES, reply(200, WEB));
 
         assertEquals(Set.of(), differences());
+    }
+
+    @Test
+    void knowsNothingOfAServiceThatTheLeaderMayHaveHidden() {
+        MockResponse filtered = reply(200, agent.keys.get(entry))
+                .newBuilder()
+                .addHeader("X-Consul-Results-Filtered-By-ACLs", "true")
+                .build();
+        agent.onAsked = _ -> agent.next.put(entry + "?leader", filtered);
+        agent.keys.put(SERVICES, WEB);
+
+        assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
     }
 
     @Test
