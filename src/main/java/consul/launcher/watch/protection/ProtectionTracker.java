@@ -14,6 +14,9 @@ public final class ProtectionTracker {
 
     private Observations observed;
 
+    /// False after a failed write, as on a full disk. The next observation then tries again.
+    private boolean isSaved;
+
     /// @param atStart the observations with which the protections were logged at the start
     public ProtectionTracker(AgentSetup agent, Observations atStart, FaultFile file, Log log) {
         this.agent = agent;
@@ -27,7 +30,7 @@ public final class ProtectionTracker {
     public synchronized void add(Observation observation) {
         Observations before = observed;
         observed = observed.with(observation);
-        if (observed.faults().equals(before.faults())) {
+        if (isSaved && observed.faults().equals(before.faults())) {
             return;
         }
         save();
@@ -44,7 +47,9 @@ public final class ProtectionTracker {
     private void save() {
         try {
             file.write(observed);
+            isSaved = true;
         } catch (IOException e) {
+            isSaved = false;
             log.warn("can't save for status and doctor which protections don't work: " + e.getMessage());
         }
     }
