@@ -26,6 +26,8 @@ final class CatalogProbeTest {
     private static final String SELF = "/v1/agent/self";
     private static final String SERVICES = "/v1/agent/services";
     private static final String WEB = json("{'web': {'ID': 'web'}}");
+    private static final String WITHOUT_SERVICES =
+            json("{'Node': {'ID': 'id-1', 'Meta': {'ID': 'x'}}, 'Services': null}");
 
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
@@ -37,7 +39,7 @@ final class CatalogProbeTest {
     void matchTheCatalog() {
         agent.members = List.of(agent.as(Member.Status.ALIVE));
         agent.keys.put(SERVICES, "{}");
-        agent.keys.put(entry, json("{'Node': {'ID': 'id-1', 'Meta': {'ID': 'x'}}, 'Services': null}"));
+        agent.keys.put(entry, WITHOUT_SERVICES);
         agent.keys.put(
                 "/v1/health/node/" + agent.name, json("[{'Status': 'passing', 'CreateIndex': 1, 'ModifyIndex': 1}]"));
         agent.keys.put("/v1/catalog/service/consul", "[{}]");
@@ -64,7 +66,7 @@ final class CatalogProbeTest {
 
     @Test
     void knowsNothingOfAServiceThatTheLeaderMayHaveHidden() {
-        MockResponse filtered = reply(200, agent.keys.get(entry))
+        MockResponse filtered = reply(200, WITHOUT_SERVICES)
                 .newBuilder()
                 .addHeader("X-Consul-Results-Filtered-By-ACLs", "true")
                 .build();
