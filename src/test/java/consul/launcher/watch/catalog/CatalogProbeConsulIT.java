@@ -113,7 +113,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
         LocalAgent client = start(withAcls, number, createToken(rules).secret(), acls);
         register(client, "hidden");
 
-        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+        awaitUnknown(client);
     }
 
     @Test
@@ -124,8 +124,13 @@ final class CatalogProbeConsulIT extends CatalogFaults {
             LocalAgent client = start(lax, 36, blind.secret(), acls("deny", ""));
             register(client, "hidden");
 
-            assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+            awaitUnknown(client);
         }
+    }
+
+    /// For its first seconds, a client of Consul 1.8 is in the legacy ACL mode, where it has the servers' policy.
+    private void awaitUnknown(LocalAgent client) {
+        LocalCluster.until(() -> "a denial, not " + observe(client), () -> observe(client) instanceof ApiAnswer.Denied);
     }
 
     private CatalogMatch match(LocalAgent agent) {
