@@ -1,11 +1,13 @@
 package consul.launcher.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
+import consul.launcher.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -60,6 +62,24 @@ final class StartContainerIT {
             assertEquals(official.consuls(), ours.consuls());
             String log = ours.log(OutputFrame.OutputType.STDERR);
             assertTrue(log.contains("launcher: starting consul agent as 100:1000 by su-exec, supervised"), log);
+        }
+    }
+
+    static List<String> withAndWithoutAotCache() {
+        return List.of(Images.LAUNCHER, Images.UNTRAINED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withAndWithoutAotCache")
+    void passesHupOnWithoutAWarningOfTheJvm(String image) {
+        try (Launched launched = Launched.start(image, _ -> {}, "agent", "-dev").awaitLeader()) {
+            launched.tell("kill", "-HUP", "1");
+
+            Eventually.until(
+                    "the reload",
+                    () -> launched.log(OutputFrame.OutputType.STDOUT).contains("signal=hangup"));
+            String log = launched.stop().stderr();
+            assertFalse(log.contains("WARNING"), log);
         }
     }
 
