@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param state `Leader`, `Follower`, `Candidate` or `Shutdown`
 /// @param lastTerm the term of the last entry that it holds. Raft compares logs by term first, then by index
 /// @param lastIndex the index of that entry, which is in the log, or in the snapshot
-/// @param commitIndex 0 until the server has heard from a leader since its start
+/// @param commitIndex 0 from the server's start until a leader replicates to it. A heartbeat doesn't set it
 /// @param lastContact the time since the server last heard from a leader; zero on the leader itself, and empty if there
 ///     was no contact since its start
 /// @param configuration the servers of its latest configuration, committed or not

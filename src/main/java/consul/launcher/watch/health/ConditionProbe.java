@@ -93,7 +93,8 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
     /// Why a server is not a healthy voter; empty if it is one. Needs the ACL rules `agent = "read"` and
     /// `operator = "read"`.
     public static ApiAnswer<Optional<String>> problemOfVote(ConsulClient agent) {
-        return agent.nodeId().then(id -> agent.autopilotHealth().map(servers -> Readiness.problemOfVote(id, servers)));
+        return agent.self()
+                .then(self -> agent.autopilotHealth().map(servers -> Readiness.problemOfVote(self, servers)));
     }
 
     private boolean knowsThatItHasNoVote() {

@@ -1,5 +1,6 @@
 package consul.launcher.watch.health;
 
+import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.RestoreService;
@@ -61,8 +62,22 @@ public final class Readiness {
         return !read.isRefusedWith(500) && !(read instanceof ApiAnswer.Unreachable);
     }
 
+    /// Why this server's vote doesn't help to commit a write; empty if it does.
+    ///
+    /// Autopilot goes by heartbeats, which reach a restarted server at once. But the leader's replication to that
+    /// server backs off for up to 10 s (`replicateTo` in raft's `replication.go`).
+    static Optional<String> problemOfVote(AgentSelf self, List<AutopilotServer> servers) {
+        Optional<String> problem = problemInAutopilot(self.nodeId(), servers);
+        boolean awaitsReplication =
+                self.raft().filter(raft -> raft.commitIndex() == 0).isPresent();
+        if (problem.isEmpty() && awaitsReplication) {
+            return Optional.of("this server is a voter, but the leader doesn't replicate to it yet");
+        }
+        return problem;
+    }
+
     /// Why autopilot doesn't list the server with this node id as a healthy voter; empty if it does.
-    static Optional<String> problemOfVote(String id, List<AutopilotServer> servers) {
+    static Optional<String> problemInAutopilot(String id, List<AutopilotServer> servers) {
         if (servers.isEmpty()) {
             return Optional.of("autopilot has no health data yet, as in the first seconds after an election");
         }

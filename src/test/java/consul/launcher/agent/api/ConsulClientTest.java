@@ -400,19 +400,31 @@ final class ConsulClientTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            [{'ID':'me','Voter':true,'Healthy':true,'SerfStatus':'alive'}] |
-            [{'ID':'me','Voter':true,'Healthy':false,'SerfStatus':'failed'}] | this server is a voter, but not healthy: serf status failed
-            [{'ID':'me','Voter':false,'Healthy':true,'SerfStatus':'alive'}] | this server is not a voter yet
+            [{'ID':'id-1','Voter':true,'Healthy':true,'SerfStatus':'alive'}] |
+            [{'ID':'id-1','Voter':true,'Healthy':false,'SerfStatus':'failed'}] | this server is a voter, but not healthy: serf status failed
+            [{'ID':'id-1','Voter':false,'Healthy':true,'SerfStatus':'alive'}] | this server is not a voter yet
             [{'ID':'other','Voter':true,'Healthy':true,'SerfStatus':'alive'}] | this agent is not a server in the raft configuration
             # in the first seconds after an election.
             null | autopilot has no health data yet, as in the first seconds after an election
             []   | autopilot has no health data yet, as in the first seconds after an election
             """)
     void isAHealthyVoterWhereAutopilotSaysSo(String servers, @Nullable String why) {
-        server.answers(200, "{\"Config\": {\"NodeID\": \"me\"}}");
+        server.answers(200, RAFT_STATS.formatted("10ms", 91, 0));
         server.answers(429, "{\"Healthy\": false, \"Servers\": " + servers.replace('\'', '"') + "}");
 
         assertEquals(Optional.ofNullable(why), ask(ConsulClientTest::problemOfVote));
+    }
+
+    @Test
+    void isNoHealthyVoterBeforeTheLeaderReplicatesToIt() {
+        server.answers(200, RAFT_STATS.replace("\"91\"", "\"0\"").formatted("10ms", 91, 0));
+        server.answers(200, """
+                {"Healthy": true, "Servers": [{"ID": "id-1", "Voter": true, "Healthy": true, "SerfStatus": "alive"}]}
+                """);
+
+        assertEquals(
+                Optional.of("this server is a voter, but the leader doesn't replicate to it yet"),
+                ask(ConsulClientTest::problemOfVote));
     }
 
     /// A token is often made by help of the agent that is to start.

@@ -44,11 +44,11 @@ final class ReadinessTest {
                 new AutopilotServer("joining", "alive", /* voter= */ false, /* healthy= */ true),
                 new AutopilotServer("behind", "alive", /* voter= */ true, /* healthy= */ false));
 
-        assertEquals(Optional.empty(), Readiness.problemOfVote("healthy", servers));
-        assertTrue(Readiness.problemOfVote("joining", servers).isPresent());
-        assertTrue(Readiness.problemOfVote("behind", servers).isPresent());
-        assertTrue(Readiness.problemOfVote("unlisted", servers).isPresent());
-        assertTrue(Readiness.problemOfVote("healthy", List.of()).isPresent());
+        assertEquals(Optional.empty(), Readiness.problemInAutopilot("healthy", servers));
+        assertTrue(Readiness.problemInAutopilot("joining", servers).isPresent());
+        assertTrue(Readiness.problemInAutopilot("behind", servers).isPresent());
+        assertTrue(Readiness.problemInAutopilot("unlisted", servers).isPresent());
+        assertTrue(Readiness.problemInAutopilot("healthy", List.of()).isPresent());
     }
 
     private static void assertProblem(String part, AgentObservation seen) {
