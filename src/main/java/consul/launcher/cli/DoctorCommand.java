@@ -65,11 +65,11 @@ final class DoctorCommand {
         Settings settings = context.settings().with(planned.discovery().implied());
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
-        new SettingsExam(settings.container(), report).run(planned);
+        Optional<List<String>> checkedAgent = words.isEmpty() ? running.stream().findFirst() : Optional.empty();
+        var settingsExam = new SettingsExam(settings.container(), planned, checkedAgent, report);
+        settingsExam.run();
         checkData(planned, identity, running);
-        if (planned instanceof LaunchPlan plan) {
-            plan.diagnostics().warnings().forEach(warning -> report.warning("settings", warning));
-        }
+        settingsExam.reportWarnings();
         RunningSetup setup = setupOf(words, planned, identity);
         var protections = new ProtectionExam(setup, report);
         Ec2Exam ec2 = new Ec2Exam(settings, identity, report);

@@ -102,6 +102,34 @@ final class DoctorTest {
         assertProblem("data", name + " is empty", remedy);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"datacenter":"mine",}             | own.json is not valid JSON | correct line 1, column 22
+            {"client_addr":"127.0.5.9", "addresses":{"dns":"127.0.5.9,127.0.5.10"}} | has a comma | put spaces
+            """)
+    void callsAFileThatConsulWillRefuseAProblem(String text, String seen, String todo) throws IOException {
+        Files.writeString(home.resolve("config/own.json"), text);
+
+        assertProblem("settings", seen, todo);
+        assertEquals(1, said().lines().filter(each -> each.contains(seen)).count(), this::said);
+    }
+
+    @Test
+    void callsABindAddressThatConsulWillRefuseAProblem() {
+        assertEquals(1, doctor("agent", "-bind=eth0"), this::said);
+        assertTrue(line("settings").matches("(?s)problem .*CONSUL_BIND_INTERFACE.*"), this::said);
+    }
+
+    /// A wrapper may fill a template in, and give Consul another directory.
+    @ParameterizedTest
+    @CsvSource({"config, 1", "etc, 0"})
+    void countsInvalidJsonOnlyIfTheRunningAgentReadsIt(String directory, int exitCode) throws IOException {
+        Files.writeString(home.resolve("config/own.json"), "{\"server\": ${SERVER}}");
+        runAgent("-config-dir=" + home.resolve(directory));
+
+        assertEquals(exitCode, doctor(), this::said);
+    }
+
     /// `HOME` is the test's directory, and `-` unsets a variable.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -268,8 +296,9 @@ final class DoctorTest {
 
     @Test
     void takesNoWarningForAProblemBecauseOfAFileNameInIt() throws IOException {
-        Files.writeString(home.resolve("config/server_metadata.json"), "{");
+        Files.writeString(home.resolve("config/server_metadata.json.txt"), "{");
         assertEquals(0, doctor(), this::said);
+        assertTrue(said().contains("server_metadata.json.txt"), this::said);
     }
 
     @Test
@@ -479,13 +508,17 @@ final class DoctorTest {
         }
     }
 
-    @Test
-    void takesTheArgumentsOfTheAgentThatRuns() throws IOException {
+    private void runAgent(String... arguments) throws IOException {
         Files.createDirectory(home.resolve("proc/7"));
-        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0-server\0-bootstrap-expect=3\0");
+        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0" + String.join("\0", arguments) + "\0");
         Files.writeString(home.resolve("proc/7/status"), "PPid:\t6\n");
         Files.createDirectory(home.resolve("proc/6"));
         Files.writeString(home.resolve("proc/6/cmdline"), "java\0consul.launcher.cli.Main\0run\0");
+    }
+
+    @Test
+    void takesTheArgumentsOfTheAgentThatRuns() throws IOException {
+        runAgent("-server", "-bootstrap-expect=3");
         variables.put("BOOTSTRAP_EXPECT", "3");
         assertEquals(0, doctor(), this::said);
         assertTrue(line("settings").contains("as a server"), this::said);

@@ -1,14 +1,18 @@
 package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +24,17 @@ final class PlanGateTest {
     private Path home;
 
     private final CommandLine line = new CommandLine();
+
+    @Test
+    void warnsThatConsulWillRefuseInvalidJsonAndLeavesTheRefusalToConsul() throws IOException {
+        Files.writeString(home.resolve("own.json"), "{\"datacenter\":\"mine\",}");
+
+        PlannedAgent agent = PlannedAgent.of(home, Map.of()).starts();
+
+        agent.says("own.json is not valid JSON, so Consul will refuse it");
+        assertFalse(agent.messages().toString().contains("give those flags"), agent.messages()::toString);
+        assertEquals(List.of(), agent.result().faults());
+    }
 
     @ParameterizedTest
     @ValueSource(

@@ -143,7 +143,8 @@ final class LocalConfigProcessIT extends WithScenario {
                 .run("agent", "-dev")
                 .exits(0);
 
-        assertFalse(outcome.stderr().contains("local.json could not be read"), outcome::toString);
+        assertFalse(outcome.stderr().contains("could not be read"), outcome::toString);
+        assertFalse(outcome.stderr().contains("is not valid JSON"), outcome::toString);
     }
 
     @Test

@@ -10,11 +10,17 @@ import java.util.List;
 /// @param problems errors that stop the launch, each with its remedy
 /// @param faults wrong settings that don't stop the launch, but turn a requested feature off
 /// @param warnings settings that work but are probably not intended
+/// @param refusals those of the warnings that say that Consul will refuse its configuration
 /// @param notes why flags are passed or left out, without values that may be secret
-public record Diagnostics(List<Problem> problems, List<Problem> faults, List<String> warnings, List<String> notes) {
+public record Diagnostics(
+        List<Problem> problems,
+        List<Problem> faults,
+        List<String> warnings,
+        List<Problem> refusals,
+        List<String> notes) {
 
     public Diagnostics() {
-        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     public void problem(String what, String remedy) {
@@ -27,6 +33,12 @@ public record Diagnostics(List<Problem> problems, List<Problem> faults, List<Str
 
     public void warn(String warning) {
         warnings.add(warning);
+    }
+
+    /// Warns of a setting that Consul will refuse. The launch goes on, since Consul is the judge of its configuration.
+    public void warnOfRefusal(Problem problem) {
+        refusals.add(problem);
+        warn(problem.line());
     }
 
     /// Warns of a wrong value that changes nothing for this agent.

@@ -7,6 +7,7 @@ import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,9 +19,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Reads configuration files as Consul does: a directory's files in the order of their names; a later file wins.
@@ -44,6 +47,9 @@ final class ConfigurationFiles {
     private final List<String> unreadable = new ArrayList<>();
     private final List<String> misnamed = new ArrayList<>();
 
+    /// A set, since the arguments may name the launcher's directory again.
+    private final Set<Problem> invalidJson = new LinkedHashSet<>();
+
     private ConfigurationFiles(Optional<Path> own, Optional<String> localJson, String format) {
         this.own = own.map(ConfigurationFiles::normal);
         this.localJson = localJson;
@@ -61,7 +67,13 @@ final class ConfigurationFiles {
             arguments.all("config-file", "config-dir").forEach(reader::readGiven);
         }
         return new SettingsLayer(
-                reader.settings, reader.retryJoin, reader.files, reader.unreadable, reader.misnamed, reader.emptied);
+                reader.settings,
+                reader.retryJoin,
+                reader.files,
+                reader.unreadable,
+                List.copyOf(reader.invalidJson),
+                reader.misnamed,
+                reader.emptied);
     }
 
     /// Reads a `-config-file` or `-config-dir`. Consul accepts a file or a directory for either flag.
@@ -174,6 +186,9 @@ final class ConfigurationFiles {
                 }
             });
             parsed.retryJoin().forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in " + source)));
+        } catch (ConfigurationText.InvalidJsonException e) {
+            invalidJson.add(
+                    new Problem(source + " is not valid JSON, so Consul will refuse it", "correct " + e.getMessage()));
         } catch (ParseException e) {
             skip(source, String.valueOf(e.getMessage()));
         }

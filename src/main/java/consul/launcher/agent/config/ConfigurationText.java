@@ -34,6 +34,17 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
         HCL
     }
 
+    /// A text is no JSON object, so Consul is sure to refuse it. Consul may accept a text with any other
+    /// [ParseException]: it has no limits of size, and its parser of HCL overlooks some mistakes.
+    static final class InvalidJsonException extends ParseException {
+
+        private static final long serialVersionUID = 1;
+
+        InvalidJsonException(JsonException cause) {
+            super(cause.getMessage(), 0);
+        }
+    }
+
     /// Checks `CONSUL_LOCAL_CONFIG` as an agent with these flags reads it: as JSON, unless `-config-format=hcl`.
     public static Optional<Problem> checkForAgent(String text, List<String> flags) {
         boolean hcl = AgentArguments.parse(flags).configFormat().equals("hcl");
@@ -93,7 +104,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
         try {
             collect("", Json.parseObject(text), values);
         } catch (JsonException e) {
-            throw new ParseException(e.getMessage(), 0);
+            throw e.isSyntaxError() ? new InvalidJsonException(e) : new ParseException(e.getMessage(), 0);
         }
     }
 

@@ -295,7 +295,7 @@ public final class ExplicitSettings {
 
     /// Whether the whole configuration could be read. A part that could not be read may set any option.
     public boolean isComplete() {
-        return unreadable().isEmpty();
+        return unreadable().isEmpty() && ofFiles().invalidJson().isEmpty();
     }
 
     public AgentArguments arguments() {
@@ -306,8 +306,8 @@ public final class ExplicitSettings {
         return addressFlags;
     }
 
-    /// The parts that could not be read, and why. They may set any option, and it is left to Consul to accept or refuse
-    /// them.
+    /// The parts that could not be read, and why, except for invalid JSON. They may set any option, and it is left to
+    /// Consul to accept or refuse them.
     public List<String> unreadable() {
         return layers.stream().flatMap(layer -> layer.unreadable().stream()).toList();
     }

@@ -1,6 +1,7 @@
 package consul.launcher.agent.config;
 
 import consul.launcher.agent.config.ExplicitSettings.Setting;
+import consul.launcher.common.variable.Problem;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -14,7 +15,8 @@ import java.util.function.UnaryOperator;
 /// @param settings by flag or key, such as `-node` or `node_name`
 /// @param retryJoin every entry of `retry_join`, since Consul concatenates lists
 /// @param files the files that they were read from, in Consul's order
-/// @param unreadable a sentence for each text or file that could not be read
+/// @param unreadable a sentence for each text or file that could not be read, and that Consul may accept
+/// @param invalidJson a problem for each file that Consul will refuse for its syntax
 /// @param misnamed files that seem meant as configuration, and that Consul doesn't read because of their names
 /// @param emptied the keys that get an empty value after Consul has read the generated file
 public record SettingsLayer(
@@ -22,12 +24,13 @@ public record SettingsLayer(
         List<Setting> retryJoin,
         List<Path> files,
         List<String> unreadable,
+        List<Problem> invalidJson,
         List<String> misnamed,
         Map<String, Setting> emptied) {
 
     /// A layer that comes from no file.
     SettingsLayer(Map<String, Setting> settings, List<Setting> retryJoin, List<String> unreadable) {
-        this(settings, retryJoin, List.of(), unreadable, List.of(), Map.of());
+        this(settings, retryJoin, List.of(), unreadable, List.of(), List.of(), Map.of());
     }
 
     static SettingsLayer ofHclArguments(AgentArguments arguments) {

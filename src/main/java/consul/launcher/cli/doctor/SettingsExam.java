@@ -1,8 +1,10 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchProblem;
 import java.nio.file.Path;
@@ -11,11 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reports the problems that would stop a launch: first those with directories, then all others.
-public record SettingsExam(ContainerSettings container, DoctorReport report) {
+///
+/// @param running the arguments of the running agent, if that is the one to check
+public record SettingsExam(
+        ContainerSettings container, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
 
-    public void run(LaunchPlanResult planned) {
+    public void run() {
         List<Problem> ofDirectories = new ArrayList<>();
         List<Problem> others = new ArrayList<>(planned.faults());
+        others.addAll(refusals());
         for (LaunchProblem found : planned.problems()) {
             if (found.kind() == LaunchProblem.Kind.DIRECTORY) {
                 ofDirectories.add(found.problem());
@@ -30,5 +36,23 @@ public record SettingsExam(ContainerSettings container, DoctorReport report) {
             boolean server = planned.role().equals(Optional.of(AgentRole.SERVER));
             report.ok("settings", "of agent as a " + (server ? "server" : "client"));
         }
+    }
+
+    /// Reports the plan's warnings, except for those that [#run] calls problems.
+    public void reportWarnings() {
+        if (planned instanceof LaunchPlan plan) {
+            List<String> warnings = new ArrayList<>(plan.diagnostics().warnings());
+            warnings.removeAll(refusals().stream().map(Problem::line).toList());
+            warnings.forEach(warning -> report.warning("settings", warning));
+        }
+    }
+
+    /// What Consul will refuse. A running agent reads only the files that its own arguments name, while the plan
+    /// always includes `CONSUL_CONFIG_DIR`.
+    private List<Problem> refusals() {
+        if (running.isPresent()) {
+            return ExplicitSettings.of(running.get()).ofFiles().invalidJson();
+        }
+        return planned instanceof LaunchPlan plan ? plan.diagnostics().refusals() : List.of();
     }
 }

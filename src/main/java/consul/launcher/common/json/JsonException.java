@@ -28,8 +28,20 @@ public final class JsonException extends Exception {
             Map.entry("Document length", "more than " + JsonList.MAX_CHARACTERS + " characters"),
             Map.entry("exceeds the maximum", "a key or a number is too long"));
 
+    private final boolean isSyntaxError;
+
     public JsonException(String message) {
+        this(message, false);
+    }
+
+    private JsonException(String message, boolean isSyntaxError) {
         super(message);
+        this.isSyntaxError = isSyntaxError;
+    }
+
+    /// Whether the text is wrong at a line and column. If it only exceeds a limit, another parser may accept it.
+    public boolean isSyntaxError() {
+        return isSyntaxError;
     }
 
     /// Jackson's error, with a message that doesn't quote the input.
@@ -58,6 +70,6 @@ public final class JsonException extends Exception {
     }
 
     private static JsonException at(long line, int column, String cause) {
-        return new JsonException("line " + line + ", column " + column + ": " + cause);
+        return new JsonException("line " + line + ", column " + column + ": " + cause, true);
     }
 }

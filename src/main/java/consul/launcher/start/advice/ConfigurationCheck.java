@@ -4,12 +4,14 @@ import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
+import consul.launcher.common.variable.Problem;
 
 /// Finds configuration that doesn't have the effect that its author expects.
 record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
 
-    /// Warns of files that Consul ignores, and of addresses that it refuses.
+    /// Warns of files that Consul ignores, and of files and addresses that it refuses.
     void run() {
+        explicit.ofFiles().invalidJson().forEach(diagnostics::warnOfRefusal);
         for (String file : explicit.ofFiles().misnamed()) {
             diagnostics.warn(
                     file
@@ -24,7 +26,8 @@ record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
     private void warnOfCommas(Setting addresses) {
         String text = addresses.value();
         if (text.contains(",") && !text.contains("{{") && !text.contains("unix://")) {
-            diagnostics.warn(addresses.by() + " has a comma, so Consul refuses it: put spaces between addresses");
+            diagnostics.warnOfRefusal(
+                    new Problem(addresses.by() + " has a comma, so Consul refuses it", "put spaces between addresses"));
         }
     }
 }

@@ -59,10 +59,10 @@ public final class DefinitionCheck {
         if (!explicit.arguments().hasValidConfigFormat()) {
             diagnostics.problem("-config-format is '" + explicit.arguments().configFormat() + "'", "give hcl or json");
         }
-        if (!explicit.isComplete()) {
+        if (!explicit.unreadable().isEmpty()) {
             diagnostics.warn(String.join("; ", explicit.unreadable())
                     + ". So nothing that may be set there is derived from metadata or by default, such as -node,"
-                    + " -advertise and -client: correct it, or give those flags");
+                    + " -advertise and -client: correct it, or give those flags if consul validate accepts it");
         }
     }
 
@@ -144,8 +144,9 @@ public final class DefinitionCheck {
     private void checkBindAddress() {
         Optional<Setting> bind = explicit.find(ConsulOption.BIND);
         if (bind.isPresent() && !Addresses.canBeBound(bind.get().value())) {
-            diagnostics.warn(bind.get().by() + " is not an IP address, so Consul refuses it; for the address of a"
-                    + " network interface, set CONSUL_BIND_INTERFACE to its name");
+            diagnostics.warnOfRefusal(new Problem(
+                    bind.get().by() + " is not an IP address, so Consul refuses it",
+                    "for the address of a network interface, set CONSUL_BIND_INTERFACE to its name"));
         }
     }
 }

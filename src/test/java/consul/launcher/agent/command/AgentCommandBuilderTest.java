@@ -339,8 +339,8 @@ class AgentCommandBuilderTest {
             agent -dev -retryjoin=x | -retryjoin is not a Consul flag that the launcher knows: did you mean -retry-join?
             CONSUL_SERVER=true CONSUL_RETRY_JOIN=x BOOTSTRAP_EXPECT=3 agent --bootsrap-expect=3 | -bootsrap-expect is not a Consul flag that the launcher knows: did you mean -bootstrap-expect?
             agent -client=x -node= -advertise=y | the argument -node is empty, so Consul takes its host name; remove it and -node is derived
-            agent -client=x -bind=eth0 | the argument -bind is not an IP address, so Consul refuses it; for the address of a network interface, set CONSUL_BIND_INTERFACE to its name
-            agent -client=x -bind=10.0.0.9:8301 | the argument -bind is not an IP address, so Consul refuses it; for the address of a network interface, set CONSUL_BIND_INTERFACE to its name
+            agent -client=x -bind=eth0 | the argument -bind is not an IP address, so Consul refuses it: for the address of a network interface, set CONSUL_BIND_INTERFACE to its name
+            agent -client=x -bind=10.0.0.9:8301 | the argument -bind is not an IP address, so Consul refuses it: for the address of a network interface, set CONSUL_BIND_INTERFACE to its name
             agent -client=x -advertise= | the argument -advertise is empty, so Consul takes its bind address; remove it and -advertise is derived
             """)
     void warnsOfWhatIsHardlyMeant(String line, String warning) {

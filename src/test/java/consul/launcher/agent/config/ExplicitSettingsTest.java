@@ -8,6 +8,7 @@ import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Draft;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.variable.Origin;
+import consul.launcher.common.variable.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,12 +134,16 @@ class ExplicitSettingsTest {
         assertEquals(
                 List.of(
                         "an -hcl argument could not be read: line 1, column 11: expected a value: a string in quotes, a number, true, false, a list or an object",
-                        directory.resolve("a.json") + " could not be read: line 1, column 13: a word without quotes",
                         directory.resolve("b.hcl") + " could not be read: line 2, column 1: expected a key",
                         directory.resolve("d.json") + " could not be read: it is larger than 4 MiB",
                         "/nonexistent/x.json could not be read: no such file",
                         "/dev/stdin.json could not be read: no such file"),
                 settings.unreadable());
+        assertEquals(
+                List.of(new Problem(
+                        directory.resolve("a.json") + " is not valid JSON, so Consul will refuse it",
+                        "correct line 1, column 13: a word without quotes")),
+                settings.ofFiles().invalidJson());
     }
 
     @Test
@@ -164,9 +169,9 @@ class ExplicitSettingsTest {
 
         assertEquals(derived, draft.derived());
         assertEquals(List.of(), draft.problems());
-        assertEquals(1, draft.warnings().size());
-        String warning = draft.warnings().getFirst();
-        assertTrue(warning.contains("a.json could not be read: line 1") && warning.contains("b.json"), warning);
+        assertEquals(2, draft.warnings().size());
+        assertTrue(draft.warnings().getFirst().contains("a.json is not valid JSON"), draft.warnings()::toString);
+        assertTrue(draft.warnings().getLast().contains("b.json is not valid JSON"), draft.warnings()::toString);
         assertTrue(draft.definition().wanted().isEmpty());
     }
 
