@@ -33,6 +33,8 @@ services:
       <<: *environment
       CONSUL_SERVER: "true"
       BOOTSTRAP_EXPECT: ${SERVERS:-3}
+      # The first election comes after 1 to 2 s, where Consul's default waits 5 to 10 s.
+      CONSUL_RAFT_MULTIPLIER: "1"
     command: agent
     volumes: ["server-1:/consul/data"]
     ports: ["127.0.0.1:${PORT:-8500}:8500"]

@@ -5,7 +5,10 @@ services:
   consul:
     image: ${IMAGE:-consul-launcher}
     command: agent -server -bootstrap-expect=1
-    environment: {CONSUL_METADATA: none}
+    environment:
+      CONSUL_METADATA: none
+      # The first election comes after 1 to 2 s, where Consul's default waits 5 to 10 s.
+      CONSUL_RAFT_MULTIPLIER: "1"
     volumes: ["data:/consul/data"]
     networks: [cluster]
 

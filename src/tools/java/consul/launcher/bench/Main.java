@@ -23,7 +23,7 @@ public final class Main {
     /// The image that `bin/bench` builds.
     private static final String IMAGE = "consul-launcher-bench";
 
-    /// Each round of `join` takes a minute.
+    /// Each round of `join` takes two minutes.
     private static final int MAX_JOIN_ROUNDS = 5;
 
     private Main() {}
@@ -53,7 +53,7 @@ public final class Main {
                     "  limits   containers with the examples' memory limits, and with small ones; 25 minutes");
             System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
-            System.err.println("  join     until a client that starts before its servers can write; five minutes");
+            System.err.println("  join     until a new cluster takes its first write; ten minutes");
             System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
             System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
             System.err.println("  state    snapshot, restore, catch-up and recovery with 60 and 600 MB; ten minutes");
