@@ -78,7 +78,14 @@ final class ArchitectureTest {
             "operator");
 
     private static final List<String> DRILL = List.of(
-            "drill.stage", "drill.load", "drill.scenario", "drill.ecs", "drill.fault", "drill.history", "drill");
+            "drill.stage",
+            "drill.load",
+            "drill.scenario",
+            "drill.ecs",
+            "drill.comparison",
+            "drill.fault",
+            "drill.history",
+            "drill");
 
     private static final JavaClasses MAIN = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/"))

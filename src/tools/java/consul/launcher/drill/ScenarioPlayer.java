@@ -1,5 +1,6 @@
 package consul.launcher.drill;
 
+import consul.launcher.drill.comparison.ScriptComparison;
 import consul.launcher.drill.ecs.SecureDrill;
 import consul.launcher.drill.fault.BackoffDrill;
 import consul.launcher.drill.fault.FaultStep;
@@ -36,6 +37,7 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
                     drill.play();
                 }
             }
+            case ECS_VERSUS_SCRIPT -> new ScriptComparison(stage).play();
             case FIRST_LEADER -> new FirstLeaderDrill(stage).play();
             case FAILOVER_1 -> new FailoverDrill(stage).play(1);
             case FAILOVER_2 -> new FailoverDrill(stage).play(2);

@@ -227,6 +227,11 @@ public final class LocalAgent {
         }
     }
 
+    /// Sends a signal, such as `STOP`, to its Consul and not to its launcher.
+    public void signalConsul(String signal) {
+        processes("consul").forEach(consul -> Running.send(signal, Long.toString(consul.pid())));
+    }
+
     /// Its JVM with this command: `run` for the launcher, `operate` for the operator.
     public Optional<ProcessHandle> jvm(String command) {
         return processes("java").stream()

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +86,10 @@ final class ClientDeployment implements AutoCloseable {
             stage.note("the way back");
             stage.set(authority, right);
             first.deploy();
-            stage.figure("no client on either instance, longest", longest(without.periodsOf(2L)), Duration.ZERO);
+            stage.figure(
+                    "no client on either instance, longest",
+                    Probe.longestPeriodOf(2L, List.of(without)),
+                    Duration.ZERO);
         }
         services.getLast().awaitHealthy();
     }
@@ -193,15 +195,8 @@ final class ClientDeployment implements AutoCloseable {
         return lookups.stream().mapToLong(probe -> probe.count(outcome)).sum();
     }
 
-    /// The longest time for which one of these probes answered `false`.
-    static Duration longestAbsence(List<Probe<Boolean>> probes) {
-        return longest(probes.stream()
-                .flatMap(probe -> probe.periodsOf(false).stream())
-                .toList());
-    }
-
-    private static Duration longest(List<Duration> periods) {
-        return periods.stream().max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    private static Duration longestAbsence(List<Probe<Boolean>> probes) {
+        return Probe.longestPeriodOf(false, probes);
     }
 
     @Override

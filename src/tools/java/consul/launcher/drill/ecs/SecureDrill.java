@@ -66,7 +66,6 @@ public final class SecureDrill {
                     SECURE_FROM_STRICT,
                     SECURE_NEW_TOKEN,
                     SECURE_RESTORED -> playWithoutEcs(scenario);
-            case ECS_VERSUS_SCRIPT -> ScriptComparison.play(stage);
             case ECS_CLIENTS -> deployClients(drill -> drill.playWithoutStandby(secret(MANAGEMENT)));
             case ECS_STANDBY -> deployClients(drill -> drill.playWithStandby(secret(MANAGEMENT)));
             case ECS_STANDBY_BAD -> deployClients(ClientDeployment::playBadRevision);

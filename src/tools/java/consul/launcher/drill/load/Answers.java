@@ -34,6 +34,13 @@ public final class Answers {
         return count(Route.DNS, verdict) + count(Route.HTTP, verdict);
     }
 
+    public long countByAnyRoute(Verdict... verdicts) {
+        return all.stream()
+                .map(Answer::verdict)
+                .filter(Arrays.asList(verdicts)::contains)
+                .count();
+    }
+
     /// Counts the short and the empty answers.
     public long countIncomplete(Route route) {
         return count(route, Verdict.SHORT) + count(route, Verdict.EMPTY);

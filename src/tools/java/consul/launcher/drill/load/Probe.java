@@ -3,6 +3,7 @@ package consul.launcher.drill.load;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -31,6 +32,10 @@ public final class Probe<T> implements AutoCloseable {
         samples.add(new Sample<>(asked, Instant.now(), answer));
     }
 
+    public List<T> answers() {
+        return samples.stream().map(Sample::answer).toList();
+    }
+
     public long count() {
         return samples.size();
     }
@@ -57,6 +62,14 @@ public final class Probe<T> implements AutoCloseable {
             }
         }
         return periods;
+    }
+
+    /// The longest time for which one of these probes gave this answer.
+    public static <T> Duration longestPeriodOf(T answer, List<Probe<T>> probes) {
+        return probes.stream()
+                .flatMap(probe -> probe.periodsOf(answer).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     @Override

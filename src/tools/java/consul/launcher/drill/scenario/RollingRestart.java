@@ -32,7 +32,7 @@ public record RollingRestart(Stage stage) {
     /// @return the longest time without a write
     Duration restartAll() {
         List<LocalAgent> servers = stage.servers();
-        servers.forEach(this::awaitHealthy);
+        servers.forEach(stage::awaitCaughtUp);
         stage.writes().measure();
         servers.forEach(this::restart);
         return stage.writes().longestGap();
@@ -43,18 +43,7 @@ public record RollingRestart(Stage stage) {
         stage.note("stopping " + server + ", the leader is " + server.leader().orElse("unknown"));
         server.stop();
         LocalAgent again = stage.restart(server);
-        awaitHealthy(again);
+        stage.awaitCaughtUp(again);
         stage.writes().include(server.spec());
-    }
-
-    /// Autopilot may not have noticed a short stop, so the server also has to show a new write in its own state.
-    private void awaitHealthy(LocalAgent server) {
-        String key = "/v1/kv/restarted/" + System.nanoTime();
-        stage.until("a write through " + server, () -> server.put(key, "value") == 200);
-        stage.until(server + " to catch up", () -> server.get(key + "?stale").isPresent());
-        stage.awaitVoters(server, stage.servers().size());
-        stage.until(
-                "all servers to be healthy",
-                () -> server.get("/v1/operator/autopilot/health").isPresent());
     }
 }

@@ -40,6 +40,9 @@ public final class EcsService implements AutoCloseable {
         /// With the shortest gap every time, so that clusters can be compared.
         public static final Pace FASTEST = new Pace(5, Duration.ofSeconds(15), Duration.ofSeconds(15));
 
+        /// The real clock, with the shortest gap every time.
+        public static final Pace REAL_TIME = new Pace(1, Duration.ofSeconds(15), Duration.ofSeconds(15));
+
         /// The real clock, with the longest gap.
         public static final Pace SLOWEST = new Pace(1, Duration.ofSeconds(60), Duration.ofSeconds(60));
     }

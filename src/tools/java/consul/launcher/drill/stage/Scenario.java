@@ -67,7 +67,7 @@ public enum Scenario {
     SECURE_ROTATION("under ECS its tokens, certificate, authority and gossip key are replaced"),
     ECS_OUTAGE("under ECS 2 of 3 servers are lost, and nobody acts: no useful task is replaced, and DNS goes on"),
     ECS_DEPLOYMENT("ECS deploys the servers: writes and lookups go on"),
-    ECS_VERSUS_SCRIPT("ECS deploys servers, then clients: answers are whole, and fail no more than with the script"),
+    ECS_VERSUS_SCRIPT("deployments and frozen leaders, with the launcher and with the script in three settings"),
     ECS_BAD_DEPLOYMENT("ECS deploys a wrong certificate: it stops at one server"),
     ECS_CLIENTS("ECS deploys the clients: the resolver goes on, and Patroni in failsafe mode keeps its primary"),
     ECS_STANDBY("ECS deploys clients with a standby: the API is away for seconds, and Patroni doesn't notice"),
@@ -121,7 +121,9 @@ public enum Scenario {
 
     /// Those of `--secure`, which `--all` includes.
     public static Set<Scenario> secure() {
-        return EnumSet.range(SECURE, ECS_RESTORED);
+        Set<Scenario> secure = EnumSet.range(SECURE, ECS_RESTORED);
+        secure.remove(ECS_VERSUS_SCRIPT);
+        return secure;
     }
 
     public String label() {

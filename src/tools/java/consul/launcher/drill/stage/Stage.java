@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,7 @@ public final class Stage implements AutoCloseable {
     /// Consul's own.
     public static final int DEFAULT_RAFT_MULTIPLIER = 5;
 
+    private final Path directory;
     private final Run run;
     private final Scenario scenario;
     private final boolean defaults;
@@ -81,6 +83,7 @@ public final class Stage implements AutoCloseable {
 
     private final Map<String, String> variables = new ConcurrentHashMap<>();
     private final Map<LocalAgent.Role, Map<String, String>> variablesOfRole = new ConcurrentHashMap<>();
+    private final Map<LocalAgent.Role, List<String>> scriptFlags = new ConcurrentHashMap<>();
     private final Set<LocalAgent.Spec> joiningByTag = ConcurrentHashMap.newKeySet();
     private volatile String configuration = "";
     private volatile String serverConfiguration = "";
@@ -109,6 +112,7 @@ public final class Stage implements AutoCloseable {
             int addressOffset) {
         this.start = start;
         this.addressOffset = addressOffset;
+        this.directory = directory;
         this.run = run;
         this.scenario = run.scenario();
         this.defaults = run.defaults();
@@ -130,10 +134,19 @@ public final class Stage implements AutoCloseable {
     /// and is closed with it.
     public Stage addNeighbour() {
         int number = neighbours.size() + 1;
-        Path directory = cluster.share("neighbour-" + number);
-        var neighbour = new Stage(cluster.launcher(), cluster.consul(), directory, run, out, start, number * ADDRESSES);
+        Path home = cluster.share("neighbour-" + number);
+        var neighbour = new Stage(cluster.launcher(), cluster.consul(), home, run, out, start, number * ADDRESSES);
         neighbours.add(neighbour);
         return neighbour;
+    }
+
+    /// Closes the neighbours and deletes their files, so that new ones can take their place.
+    public void removeNeighbours() {
+        for (Stage neighbour : neighbours) {
+            neighbour.close();
+            Unchecked.delete(neighbour.directory);
+        }
+        neighbours.clear();
     }
 
     private List<String> addresses(int first, int last) {
@@ -147,6 +160,11 @@ public final class Stage implements AutoCloseable {
     /// Where a server of this process listens for the instances: at this address, or else at their network's gateway.
     public String listenAddress(String onLoopback) {
         return network.map(InstanceNetwork::gateway).orElse(onLoopback);
+    }
+
+    /// Whether no timer is to be shortened.
+    public boolean hasDefaultTimes() {
+        return defaults;
     }
 
     public long seed() {
@@ -210,6 +228,14 @@ public final class Stage implements AutoCloseable {
         }
     }
 
+    /// As above, for any number.
+    public void figure(String name, double value, double most) {
+        figure(name, String.format(Locale.ROOT, "%.1f", value));
+        if (value > most) {
+            miss(name, String.format(Locale.ROOT, "%.1f", most));
+        }
+    }
+
     /// Shows the logs, since a miss can rarely be repeated, and the run's files are deleted.
     private void miss(String name, Object most) {
         figure(name + " NOT REACHED", most);
@@ -258,6 +284,11 @@ public final class Stage implements AutoCloseable {
     /// Starts agents by the official script from now on.
     public void useScript(Function<LocalAgent.Spec, String> nodeName) {
         scriptNames = Optional.of(nodeName);
+    }
+
+    /// Further flags for the agents that the script starts from now on.
+    public void setScriptFlags(LocalAgent.Role role, List<String> flags) {
+        scriptFlags.put(role, flags);
     }
 
     /// From now on Consul's own retry-join finds only the agent itself, which ends it.
@@ -422,11 +453,11 @@ public final class Stage implements AutoCloseable {
         if (scriptNames.isEmpty()) {
             return cluster.start(spec, all);
         }
-        String node = "-node=" + scriptNames.get().apply(spec);
-        List<String> flags = switch (spec.role()) {
-            case SERVER -> List.of("-server", "-bootstrap-expect=" + scenario.servers(), node);
-            case CLIENT -> List.of(node);
-        };
+        List<String> flags = new ArrayList<>(scriptFlags.getOrDefault(spec.role(), List.of()));
+        if (spec.role() == LocalAgent.Role.SERVER) {
+            flags.addAll(List.of("-server", "-bootstrap-expect=" + scenario.servers()));
+        }
+        flags.add("-node=" + scriptNames.get().apply(spec));
         return cluster.start(Entrypoint.SCRIPT, spec, all, flags);
     }
 
@@ -482,7 +513,7 @@ public final class Stage implements AutoCloseable {
     /// Ends an instance that hangs, and that EC2 calls `terminated` only after so many seconds.
     public void terminateSlowly(LocalAgent agent, int seconds) {
         servers.remove(agent);
-        agent.processes("consul").forEach(consul -> Running.send("STOP", Long.toString(consul.pid())));
+        agent.signalConsul("STOP");
         note("hangs: " + agent);
         cluster.ec2().command("terminate", "id=" + agent.spec().id() + ",after=" + seconds);
         CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(() -> powerOff(agent));
@@ -624,6 +655,18 @@ public final class Stage implements AutoCloseable {
         return voters.size() == count && living.containsAll(voters);
     }
 
+    /// Waits until all servers are healthy voters. Autopilot may not have noticed a short stop, so this server also
+    /// has to show a new write in its own state.
+    public void awaitCaughtUp(LocalAgent server) {
+        String key = "/v1/kv/restarted/" + System.nanoTime();
+        until("a write through " + server, () -> server.put(key, "value") == 200);
+        until(server + " to catch up", () -> server.get(key + "?stale").isPresent());
+        awaitVoters(server, servers.size());
+        until(
+                "all servers to be healthy",
+                () -> server.get("/v1/operator/autopilot/health").isPresent());
+    }
+
     /// Waits until each server has the leader's raft configuration and keys in its own state. Writes must have ended.
     public void awaitSameData() {
         for (LocalAgent server : servers) {
@@ -709,6 +752,7 @@ public final class Stage implements AutoCloseable {
             out.println("---- " + agent);
             lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()).forEach(out::println);
         }
+        neighbours.forEach(Stage::showLogs);
     }
 
     @Override

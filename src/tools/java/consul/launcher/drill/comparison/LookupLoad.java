@@ -1,18 +1,14 @@
-package consul.launcher.drill.ecs;
+package consul.launcher.drill.comparison;
 
 import consul.launcher.drill.load.Answers;
 import consul.launcher.drill.load.Caller;
 import consul.launcher.drill.load.KnownService;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/// Sends the same lookups to several clusters, and keeps the answers of each.
+/// Sends lookups to one cluster, and keeps the answers.
 final class LookupLoad {
 
     /// The time between two rounds. Each asks for the next service, which spreads the work and the samples evenly.
@@ -24,13 +20,12 @@ final class LookupLoad {
     private static final int BURST_THREADS = 4;
     private static final int BURST_LOOKUPS_PER_THREAD = 500;
 
-    private final List<ComparedCluster> clusters;
-    private final Map<ComparedCluster, Answers> answers = new HashMap<>();
+    private final ComparedCluster cluster;
+    private final Answers answers = new Answers();
     private int rounds;
 
-    LookupLoad(List<ComparedCluster> clusters) {
-        this.clusters = List.copyOf(clusters);
-        clusters.forEach(cluster -> answers.put(cluster, new Answers()));
+    LookupLoad(ComparedCluster cluster) {
+        this.cluster = cluster;
     }
 
     /// How many lookups one client gets by one route in this time.
@@ -38,8 +33,8 @@ final class LookupLoad {
         return AT_ONCE * time.dividedBy(PACE);
     }
 
-    Answers answersOf(ComparedCluster cluster) {
-        return Objects.requireNonNull(answers.get(cluster));
+    Answers answers() {
+        return answers;
     }
 
     /// Sends rounds of lookups while an event lasts, and waits for their answers. A round doesn't wait for the one
@@ -57,32 +52,28 @@ final class LookupLoad {
     private void sendRound(ExecutorService threads) {
         KnownService service = KnownService.ALL.get(rounds % KnownService.ALL.size());
         rounds++;
-        for (ComparedCluster cluster : clusters) {
-            for (Caller caller : cluster.callers()) {
-                repeat(AT_ONCE, () -> threads.execute(() -> lookUp(cluster, caller, service)));
-            }
+        for (Caller caller : cluster.callers()) {
+            repeat(AT_ONCE, () -> threads.execute(() -> lookUp(caller, service)));
         }
     }
 
     /// Asks one client's DNS port for each service from several threads without a pause. A race within Consul needs
     /// lookups that overlap to the microsecond, which those of the rounds rarely do.
     void sendBursts() {
-        for (ComparedCluster cluster : clusters) {
-            Caller caller = Caller.byDns(cluster.firstClient());
-            KnownService.ALL.forEach(service -> sendBurst(cluster, caller, service));
-        }
+        Caller caller = Caller.byDns(cluster.clients().getFirst());
+        KnownService.ALL.forEach(service -> sendBurst(caller, service));
     }
 
-    private void sendBurst(ComparedCluster cluster, Caller caller, KnownService service) {
-        Runnable lookups = () -> repeat(BURST_LOOKUPS_PER_THREAD, () -> lookUp(cluster, caller, service));
+    private void sendBurst(Caller caller, KnownService service) {
+        Runnable lookups = () -> repeat(BURST_LOOKUPS_PER_THREAD, () -> lookUp(caller, service));
         try (var threads = Executors.newFixedThreadPool(BURST_THREADS)) {
             repeat(BURST_THREADS, () -> threads.execute(lookups));
         }
     }
 
-    private void lookUp(ComparedCluster cluster, Caller caller, KnownService service) {
+    private void lookUp(Caller caller, KnownService service) {
         Answers.Verdict verdict = caller.lookUp(service);
-        answersOf(cluster).add(caller.route(), verdict);
+        answers.add(caller.route(), verdict);
     }
 
     private static void repeat(int times, Runnable action) {

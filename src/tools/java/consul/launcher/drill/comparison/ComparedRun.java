@@ -1,0 +1,159 @@
+package consul.launcher.drill.comparison;
+
+import consul.launcher.drill.load.Answers;
+import consul.launcher.drill.load.Answers.Verdict;
+import consul.launcher.drill.load.Caller.Route;
+import consul.launcher.drill.load.Probe;
+import consul.launcher.drill.stage.Stage;
+import consul.launcher.testkit.LocalAgent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/// Takes a new cluster of one contender through the events, and adds what it measures to the results.
+final class ComparedRun implements AutoCloseable {
+
+    private static final Duration QUIET_TIME = Duration.ofSeconds(15);
+
+    /// Raft's and gossip's timers are random, so one election says little.
+    private static final int FREEZES = 5;
+
+    private final Contender contender;
+    private final Stage stage;
+    private final ComparedCluster cluster;
+    private final Results results;
+
+    ComparedRun(Contender contender, Stage stage, Results results) {
+        this.contender = contender;
+        this.stage = stage;
+        this.cluster = new ComparedCluster(contender, stage);
+        this.results = results;
+    }
+
+    void start() {
+        cluster.start();
+    }
+
+    void quietTime() {
+        var lookups = new LookupLoad(cluster);
+        lookups.sendBursts();
+        lookups.sendDuring(() -> stage.letPass(QUIET_TIME));
+        add(
+                Figure.QUIET_WRONG_ANSWERS,
+                lookups.answers().countByAnyRoute(Verdict.FAILED, Verdict.SHORT, Verdict.EMPTY));
+    }
+
+    void deployServers() {
+        var lookups = new LookupLoad(cluster);
+        List<WriteLoad> writes = startWrites();
+        try (var voters = new Probe<>(this::fewestVoters)) {
+            lookups.sendDuring(() -> add(Figure.SERVERS_DURATION, timeOf(cluster::deployServers)));
+            add(Figure.SERVERS_FEWEST_VOTERS, Collections.min(voters.answers()));
+        } finally {
+            writes.forEach(WriteLoad::close);
+        }
+        add(Figure.SERVERS_WRITE_GAP, longestGap(writes));
+        add(
+                Figure.SERVERS_FAILED_WRITES,
+                writes.stream().mapToInt(WriteLoad::failures).sum());
+        Answers answers = noted(lookups.answers());
+        add(Figure.SERVERS_FAILED_LOOKUPS, answers.countAtClients(Verdict.FAILED));
+        add(Figure.SERVERS_FAILED_AT_RESOLVER, answers.count(Route.RESOLVER, Verdict.FAILED));
+        add(Figure.SERVERS_INCOMPLETE, answers.countByAnyRoute(Verdict.SHORT, Verdict.EMPTY));
+    }
+
+    /// The fewest in the raft configuration of any server that answers.
+    private int fewestVoters() {
+        return stage.servers().stream()
+                .mapToInt(server -> server.voters().size())
+                .filter(count -> count > 0)
+                .min()
+                .orElse(0);
+    }
+
+    void deployClients() {
+        var lookups = new LookupLoad(cluster);
+        List<Probe<Boolean>> apis = cluster.clients().stream()
+                .map(client -> new Probe<>(() -> client.leader().isPresent()))
+                .toList();
+        try {
+            lookups.sendDuring(cluster::deployClients);
+        } finally {
+            apis.forEach(Probe::close);
+        }
+        add(Figure.CLIENTS_WITHOUT_API, Probe.longestPeriodOf(false, apis));
+        Answers answers = noted(lookups.answers());
+        add(Figure.CLIENTS_FAILED_DNS, answers.count(Route.DNS, Verdict.FAILED));
+        add(Figure.CLIENTS_FAILED_HTTP, answers.count(Route.HTTP, Verdict.FAILED));
+        add(Figure.CLIENTS_FAILED_AT_RESOLVER, answers.count(Route.RESOLVER, Verdict.FAILED));
+        add(Figure.CLIENTS_INCOMPLETE_AT_RESOLVER, answers.countIncomplete(Route.RESOLVER));
+    }
+
+    void freezeLeaders() {
+        for (int i = 0; i < FREEZES; i++) {
+            awaitSoundCluster();
+            freezeLeader();
+        }
+    }
+
+    private void awaitSoundCluster() {
+        for (LocalAgent server : stage.servers()) {
+            stage.awaitCaughtUp(server);
+        }
+        int members = ComparedCluster.SERVERS + ComparedCluster.CLIENTS;
+        for (LocalAgent client : cluster.clients()) {
+            stage.until(
+                    "all members to be alive for " + client,
+                    () -> client.living().size() == members);
+        }
+    }
+
+    /// A frozen process closes no connection, so the others learn of it only by their timeouts.
+    private void freezeLeader() {
+        LocalAgent leader = stage.leader();
+        leader.signalConsul("STOP");
+        List<WriteLoad> writes = startWrites();
+        try {
+            stage.until("a write through each client", () -> writes.stream().allMatch(WriteLoad::hasSucceeded));
+        } finally {
+            writes.forEach(WriteLoad::close);
+            leader.signalConsul("CONT");
+        }
+        add(Figure.FREEZE_WRITE_GAP, longestGap(writes));
+    }
+
+    private List<WriteLoad> startWrites() {
+        return cluster.clients().stream().map(WriteLoad::new).toList();
+    }
+
+    private static Duration longestGap(List<WriteLoad> writes) {
+        return Collections.max(writes.stream().map(WriteLoad::longestGap).toList());
+    }
+
+    private static Duration timeOf(Runnable event) {
+        Instant began = Instant.now();
+        event.run();
+        return Duration.between(began, Instant.now());
+    }
+
+    private Answers noted(Answers answers) {
+        stage.note(contender.label() + ": " + answers);
+        return answers;
+    }
+
+    /// Rounds to a tenth of a second, which is the pace of the probes.
+    private void add(Figure figure, Duration time) {
+        add(figure, Math.round(time.toMillis() / 100.0) / 10.0);
+    }
+
+    private void add(Figure figure, Number value) {
+        results.add(contender, figure, value.doubleValue());
+        stage.note(contender.label() + ": " + figure.fullLabel() + ": " + value);
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

@@ -1,0 +1,61 @@
+package consul.launcher.drill.comparison;
+
+import java.time.Duration;
+import java.util.List;
+
+/// What `--check` asks of the launcher's results.
+record Goals(Results results) {
+
+    /// Of the time that the script's deployment takes with `leave_on_terminate`.
+    private static final double SHARE_OF_LEAVING = 0.6;
+
+    /// By how much the launcher's own start may lengthen the time between two tasks of a client.
+    private static final Duration LONGEST_START = Duration.ofSeconds(1);
+
+    private static final double LONGEST_GAP_SECONDS = 1;
+
+    /// A value of the launcher's, and the highest that is allowed.
+    record Goal(String name, double value, double most) {}
+
+    /// The goals with any Consul.
+    List<Goal> general() {
+        long lookupsOfStarts = ComparedCluster.CLIENTS * LookupLoad.lookupsIn(LONGEST_START);
+        double fewestVoters = results.lowest(Contender.LAUNCHER, Figure.SERVERS_FEWEST_VOTERS);
+        return List.of(
+                inEachRun(Figure.QUIET_WRONG_ANSWERS, 0),
+                likeScriptsBest(Figure.SERVERS_FAILED_LOOKUPS),
+                inEachRun(Figure.SERVERS_FAILED_AT_RESOLVER, 0),
+                inEachRun(Figure.SERVERS_INCOMPLETE, 0),
+                new Goal("servers without a vote, worst run", ComparedCluster.SERVERS - fewestVoters, 0),
+                likeTunedScript(Figure.CLIENTS_WITHOUT_API, LONGEST_START.toSeconds()),
+                likeTunedScript(Figure.CLIENTS_FAILED_DNS, lookupsOfStarts),
+                likeTunedScript(Figure.CLIENTS_FAILED_HTTP, lookupsOfStarts),
+                inEachRun(Figure.CLIENTS_FAILED_AT_RESOLVER, 0),
+                likeTunedScript(Figure.CLIENTS_INCOMPLETE_AT_RESOLVER, lookupsOfStarts));
+    }
+
+    /// The goals that need the handover of leadership.
+    List<Goal> ofHandover() {
+        double ofLeaving = results.median(Contender.LEAVING_SCRIPT, Figure.SERVERS_DURATION);
+        return List.of(
+                likeScriptsBest(Figure.SERVERS_WRITE_GAP),
+                inEachRun(Figure.SERVERS_WRITE_GAP, LONGEST_GAP_SECONDS),
+                inMedian(Figure.SERVERS_DURATION, SHARE_OF_LEAVING * ofLeaving));
+    }
+
+    private Goal likeScriptsBest(Figure figure) {
+        return inMedian(figure, results.bestOfScript(figure));
+    }
+
+    private Goal likeTunedScript(Figure figure, long allowance) {
+        return inMedian(figure, results.highest(Contender.TUNED_SCRIPT, figure) + allowance);
+    }
+
+    private Goal inMedian(Figure figure, double most) {
+        return new Goal(figure.fullLabel() + ", median", results.median(Contender.LAUNCHER, figure), most);
+    }
+
+    private Goal inEachRun(Figure figure, double most) {
+        return new Goal(figure.fullLabel() + ", worst run", results.highest(Contender.LAUNCHER, figure), most);
+    }
+}

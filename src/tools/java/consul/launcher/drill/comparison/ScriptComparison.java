@@ -1,0 +1,62 @@
+package consul.launcher.drill.comparison;
+
+import consul.launcher.drill.stage.Stage;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/// Compares the launcher with the official script in three settings. Two clusters run side by side, and begin each
+/// event together, so that neither's start or burst of lookups disturbs a measurement of the other.
+public final class ScriptComparison {
+
+    private static final int RUNS = 3;
+
+    private static final List<Consumer<ComparedRun>> STEPS = List.of(
+            ComparedRun::start,
+            ComparedRun::quietTime,
+            ComparedRun::deployServers,
+            ComparedRun::deployClients,
+            ComparedRun::freezeLeaders);
+
+    private final Stage stage;
+    private final Results results = new Results();
+
+    public ScriptComparison(Stage stage) {
+        this.stage = stage;
+    }
+
+    public void play() {
+        stage.endWrites();
+        for (int run = 1; run <= RUNS; run++) {
+            stage.note("run " + run + " of " + RUNS);
+            playSideBySide(Contender.LAUNCHER, Contender.LEAVING_SCRIPT);
+            playSideBySide(Contender.TUNED_SCRIPT, Contender.DEFAULT_SCRIPT);
+        }
+        stage.note("medians and ranges, with " + stage.cluster().consul().version() + ":\n\n" + results.table());
+        var goals = new Goals(results);
+        goals.general().forEach(this::check);
+        if (stage.cluster().consul().isBefore(1, 15)) {
+            stage.figure("the servers' deployment's times", "not checked, since this Consul hands no leadership over");
+        } else {
+            goals.ofHandover().forEach(this::check);
+        }
+    }
+
+    private void playSideBySide(Contender one, Contender other) {
+        try (var first = new ComparedRun(one, stage.addNeighbour(), results);
+                var second = new ComparedRun(other, stage.addNeighbour(), results);
+                var thread = Executors.newSingleThreadExecutor()) {
+            for (Consumer<ComparedRun> step : STEPS) {
+                CompletableFuture<Void> ofSecond = CompletableFuture.runAsync(() -> step.accept(second), thread);
+                step.accept(first);
+                ofSecond.join();
+            }
+        }
+        stage.removeNeighbours();
+    }
+
+    private void check(Goals.Goal goal) {
+        stage.figure(goal.name(), goal.value(), goal.most());
+    }
+}
