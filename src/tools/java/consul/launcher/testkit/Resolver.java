@@ -67,14 +67,19 @@ public final class Resolver implements AutoCloseable {
                     name: "."
                     forward-addr: %1$s@1
                 """.formatted(address, PORT);
-        String unbound = Command.of("bin/lib/fetch/unbound")
+        String unbound = fetchUnbound();
+        io(() -> Files.writeString(file, settings + optionalSettings(script, unbound) + here));
+        return Command.of(unbound, "-dd", "-p", "-c", file);
+    }
+
+    /// Synchronized, since the first call may run apt, which refuses to run twice at once.
+    private static synchronized String fetchUnbound() {
+        return Command.of("bin/lib/fetch/unbound")
                 .allowingDownloads()
                 .run()
                 .exits(0)
                 .stdout()
                 .strip();
-        io(() -> Files.writeString(file, settings + optionalSettings(script, unbound) + here));
-        return Command.of(unbound, "-dd", "-p", "-c", file);
     }
 
     /// The settings that the script's `set_if_known` adds for this unbound.
