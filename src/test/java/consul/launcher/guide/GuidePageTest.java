@@ -94,14 +94,9 @@ final class GuidePageTest {
 
     /// `bin/bench` writes them.
     @Test
-    void hasTheFiguresOfTheBenchmarksInTheReadme() throws IOException {
+    void hasTheFiguresOfTheDrillsInTheReadme() throws IOException {
         String readme = Files.readString(Path.of("README.md"));
         assertTrue(readme.contains("<!-- figures -->"), readme);
-        assertEquals(
-                ReadmeFigures.update(
-                        readme,
-                        Files.readString(Path.of("docs/internals/benchmarks.md")),
-                        Files.readString(Path.of("docs/internals/figures.md"))),
-                readme);
+        assertEquals(ReadmeFigures.update(readme, Files.readString(Path.of("docs/internals/figures.md"))), readme);
     }
 }

@@ -24,7 +24,8 @@ record Drills(Path root, RealConsul consul) {
         StringBuilder text = new StringBuilder("""
                 Scenarios of `bin/drill` under continuous writes, one run each, with %s. The move and the
                 restart have Consul's default timing. The others have `raft_multiplier` 1 and a confirmation time of 10 s
-                (default: 60 s), and the mock says `terminated` after 5 s (EC2: 30 to 60 s).
+                (default: 60 s), and the mock says `terminated` after 5 s (EC2: 30 to 60 s). The script runs without
+                `leave_on_terminate`, with which it [keeps writes going too](figures.md#compared-with-the-script).
 
                 | scenario | result |
                 |---|---|

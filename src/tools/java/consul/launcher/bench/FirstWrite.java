@@ -68,7 +68,8 @@ record FirstWrite(Path launcher, RealConsul consul, Path directory) {
                 quickElection.launched().median() / slowElection.launched().median();
         return """
                 Seconds from the servers' start to the first write, in %d rounds with %s. In both tables the gain is
-                that of a Consul setting, which the script can have too.
+                that of a Consul setting, which the script can have too. Raft draws the wait for an election at random,
+                from 5 to 10 s by default, so chance can put either column ahead.
 
                 A client starts 1 s before its three servers, and takes the write. All have the servers' addresses in `-retry-join`.
 

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
-/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, from which the
-/// README has its figures.
+/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md. The README then
+/// gets the figures of docs/internals/figures.md.
 public final class Main {
 
     private static final List<String> PARTS =
@@ -81,7 +81,7 @@ public final class Main {
         }
         Path readme = Path.of(args[2], "README.md");
         String drills = Files.readString(document.resolveSibling("figures.md"));
-        Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), Files.readString(document), drills));
+        Files.writeString(readme, ReadmeFigures.update(Files.readString(readme), drills));
         System.exit(0);
     }
 

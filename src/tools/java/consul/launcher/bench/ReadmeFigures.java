@@ -1,91 +1,80 @@
 package consul.launcher.bench;
 
-import java.util.Locale;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The figures in README.md, which are taken from docs/internals/benchmarks.md and docs/internals/figures.md.
+/// The figures in README.md, which are the medians of docs/internals/figures.md. A row of the comparison is copied
+/// whole, so that each figure stays in the column of the program that produced it.
 public final class ReadmeFigures {
 
     private static final Pattern PLACE =
             Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
 
-    // The columns of the comparison with the script, counted from the one behind a figure's name.
-    private static final int SCRIPT = 0;
-    private static final int TEMPLATES = 2;
-
     private ReadmeFigures() {}
 
-    /// The README with the figures of these two pages.
-    public static String update(String readme, String benchmarks, String drills) {
-        String restart = "`rolling-restart` .*longest time without a write";
-        String servers = from(drills, "| the servers are deployed");
-        String clients = from(drills, "| the clients are deployed");
-        String standby = from(drills, "| `ecs-standby`");
-        String throughClient = "[^|]*\\|[^|]*\\|[^|]*\\| ";
-        String table = String.format(
-                Locale.ROOT,
-                """
+    /// The README with the figures of that page.
+    public static String update(String readme, String page) {
+        String servers = behind(page, "the servers are deployed");
+        String table = """
 
 
-                | event | what applications see | official entrypoint, Consul's defaults | consul-launcher |
-                |---|---|---|---|
-                | the servers are deployed | time without writes | %.1f s | %.1f s |
-                | | failed lookups | DNS %s, HTTP %s | DNS %s, HTTP %s |
-                | the clients are deployed | failed DNS lookups | %s | %s, with the resolver %s |
-                | | time without the local API | %s | %s, with a standby client %s |
-                | the leader dies without warning | time without writes | %.1f s | %.1f s |
-                | two of three servers are lost | time without writes | until repaired by hand | %.0f s |
-                | | failed lookups, after the first 10 s or so | not measured | %s |
-                | all servers are lost | time from the new servers' start to the restore | until repaired by hand | %.0f s |
+                | event | figure | %s |
+                |---|---|---|---|---|---|
+                | the servers are deployed | time without writes | %s |
+                | | failed writes / failed lookups | %s |
+                | | time in all | %s |
+                | | fewest voters, of 3 | %s |
+                | the clients are deployed | time without the local API | %s; with a standby %s |
+                | the leader goes silent | time without writes | %s |
+                | two of three servers are lost | time to a leader | by hand | by hand | by hand | %s |
+                | all servers are lost | time from the new servers' start to the restore | by hand | by hand | by hand | %s |
 
-                """,
-                figure(benchmarks, restart + ", with the script: "),
-                figure(benchmarks, restart + ": "),
-                cell(servers, "failed DNS lookups", SCRIPT),
-                cell(servers, "failed HTTP lookups", SCRIPT),
-                cell(servers, "failed DNS lookups", TEMPLATES),
-                cell(servers, "failed HTTP lookups", TEMPLATES),
-                cell(clients, "failed DNS lookups", SCRIPT),
-                cell(clients, "failed DNS lookups", TEMPLATES),
-                cell(clients, "failed lookups at [the resolver](../dns.md)", TEMPLATES),
-                cell(clients, "no API on an instance, longest", SCRIPT),
-                cell(clients, "no API on an instance, longest", TEMPLATES),
-                cell(standby, "no API, longest handover"),
-                figure(drills, "\\| 5, Consul's default" + throughClient),
-                figure(drills, "\\| 2, the templates'" + throughClient),
-                figure(benchmarks, "`majority` \\| leader after the loss: "),
-                cell(drills, "failed lookups afterwards"),
-                figure(benchmarks, "`restored` \\| data back[^:]*: "));
+                """.formatted(
+                        cells(row(page, "figure")),
+                        seconds(row(servers, "seconds without a write")),
+                        pairs(row(servers, "failed writes"), row(servers, "failed lookups")),
+                        seconds(row(servers, "seconds in all")),
+                        cells(row(servers, "fewest voters")),
+                        seconds(row(page, "seconds without the local API")),
+                        cells(row(page, "no API, longest handover")),
+                        seconds(row(behind(page, "the leader freezes"), "seconds without a write")),
+                        seconds(row(page, "seconds from the loss to a leader")),
+                        seconds(row(page, "seconds from the new servers' start to the data")));
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
     }
 
-    private static String from(String page, String row) {
-        return page.substring(find(page, Pattern.quote(row)).start());
-    }
-
-    /// The cell behind the first one with this text.
-    private static String cell(String page, String before) {
-        return cell(page, before, 0);
-    }
-
-    /// As above, so many columns further right.
-    private static String cell(String page, String before, int column) {
-        String restOfRow =
-                find(page, Pattern.quote("| " + before + " | ") + "(.*)").group(1);
-        return restOfRow.split("\\|", -1)[column].strip();
-    }
-
-    /// The number behind the first match of a regular expression.
-    private static double figure(String page, String before) {
-        return Double.parseDouble(find(page, before + "([\\d.]+)").group(1));
-    }
-
-    private static Matcher find(String page, String expression) {
-        Matcher found = Pattern.compile(expression).matcher(page);
-        if (!found.find()) {
-            throw new IllegalStateException("the pages with figures have nothing that matches " + expression);
+    /// The page from the end of the first cell with this text.
+    private static String behind(String page, String cell) {
+        int start = page.indexOf("| " + cell + " |");
+        if (start < 0) {
+            throw new IllegalStateException("the page with the figures has no cell '" + cell + "'");
         }
-        return found;
+        return page.substring(page.indexOf('|', start + 1));
+    }
+
+    /// The cells behind the first one with this text, without their ranges.
+    private static List<String> row(String page, String cell) {
+        String rest = behind(page, cell).lines().findFirst().orElseThrow();
+        return Stream.of(rest.split("\\|"))
+                .skip(1)
+                .map(text -> text.replaceFirst("\\(.*\\)", "").strip())
+                .toList();
+    }
+
+    private static String cells(List<String> texts) {
+        return String.join(" | ", texts);
+    }
+
+    private static String seconds(List<String> numbers) {
+        return cells(numbers.stream().map(number -> number + " s").toList());
+    }
+
+    private static String pairs(List<String> first, List<String> second) {
+        return cells(IntStream.range(0, first.size())
+                .mapToObj(i -> first.get(i) + " / " + second.get(i))
+                .toList());
     }
 }
