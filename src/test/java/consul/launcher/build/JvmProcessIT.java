@@ -40,6 +40,16 @@ final class JvmProcessIT {
                 version::toString);
     }
 
+    /// A custom image may have an edited copy of an earlier release's file.
+    @Test
+    void takesTheCacheWithAnOptionsFileThatGivesNoNativeAccess() throws IOException {
+        Path copy = copyOfTheLauncher();
+        Path options = copy.resolve("jvm.options");
+        Files.writeString(options, Files.readString(options).replace("--enable-native-access=ALL-UNNAMED", ""));
+
+        version(copy, "-XX:AOTMode=on").exits(0);
+    }
+
     @Test
     void namesTheCommandToUseInsteadOfTheJar() {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
