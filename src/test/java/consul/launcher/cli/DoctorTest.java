@@ -120,6 +120,26 @@ final class DoctorTest {
         assertTrue(line("settings").matches("(?s)problem .*CONSUL_BIND_INTERFACE.*"), this::said);
     }
 
+    @Test
+    void onlyWarnsOfAnAddressThatAnUnreadFileMayOverride() throws IOException {
+        Files.writeString(home.resolve("config/a.json"), "{\"addresses\":{\"dns\":\"127.0.5.9,127.0.5.10\"}}");
+        Files.writeString(home.resolve("config/z.hcl"), "addresses {dns=\"127.0.5.9\"} x=");
+
+        doctor();
+
+        assertTrue(line("settings").startsWith("ok"), this::said);
+        assertTrue(said().contains("has a comma"), this::said);
+    }
+
+    @Test
+    void onlyWarnsOfInvalidJsonThatItFindsFromItsOwnWorkingDirectory() throws IOException {
+        Path file = Files.writeString(home.resolve("etc/other.json"), "{");
+        runAgent("-config-file=" + Path.of("").toAbsolutePath().relativize(file));
+
+        assertEquals(0, doctor(), this::said);
+        assertTrue(said().contains("other.json"), this::said);
+    }
+
     /// A wrapper may fill a template in, and give Consul another directory.
     @ParameterizedTest
     @CsvSource({"config, 1", "etc, 0"})

@@ -2,6 +2,7 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.SettingsLayer;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.plan.LaunchPlan;
@@ -51,7 +52,9 @@ public record SettingsExam(
     /// always includes `CONSUL_CONFIG_DIR`.
     private List<Problem> refusals() {
         if (running.isPresent()) {
-            return ExplicitSettings.of(running.get()).ofFiles().invalidJson();
+            SettingsLayer read = ExplicitSettings.of(running.get()).ofFiles();
+            // A relative path may lead to other files from the agent's working directory.
+            return read.files().stream().allMatch(Path::isAbsolute) ? read.invalidJson() : List.of();
         }
         return planned instanceof LaunchPlan plan ? plan.diagnostics().refusals() : List.of();
     }

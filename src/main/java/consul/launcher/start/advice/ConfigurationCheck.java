@@ -1,10 +1,12 @@
 package consul.launcher.start.advice;
 
 import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.variable.Problem;
+import java.util.Optional;
 
 /// Finds configuration that doesn't have the effect that its author expects.
 record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
@@ -12,6 +14,7 @@ record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
     /// Warns of files that Consul ignores, and of files and addresses that it refuses.
     void run() {
         explicit.ofFiles().invalidJson().forEach(diagnostics::warnOfRefusal);
+        checkBindAddress();
         for (String file : explicit.ofFiles().misnamed()) {
             diagnostics.warn(
                     file
@@ -26,8 +29,26 @@ record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
     private void warnOfCommas(Setting addresses) {
         String text = addresses.value();
         if (text.contains(",") && !text.contains("{{") && !text.contains("unix://")) {
-            diagnostics.warnOfRefusal(
+            warnOfWrongValue(
                     new Problem(addresses.by() + " has a comma, so Consul refuses it", "put spaces between addresses"));
+        }
+    }
+
+    private void checkBindAddress() {
+        Optional<Setting> bind = explicit.find(ConsulOption.BIND);
+        if (bind.isPresent() && !Addresses.canBeBound(bind.get().value())) {
+            warnOfWrongValue(new Problem(
+                    bind.get().by() + " is not an IP address, so Consul refuses it",
+                    "for the address of a network interface, set CONSUL_BIND_INTERFACE to its name"));
+        }
+    }
+
+    /// Consul's refusal is certain only if no unread file can override the value.
+    private void warnOfWrongValue(Problem problem) {
+        if (explicit.unreadable().isEmpty()) {
+            diagnostics.warnOfRefusal(problem);
+        } else {
+            diagnostics.warn(problem.line());
         }
     }
 }

@@ -2,7 +2,6 @@ package consul.launcher.start.advice;
 
 import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.Diagnostics;
-import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -50,7 +49,6 @@ public final class DefinitionCheck {
         ArgumentCheck.syntax(arguments, diagnostics);
         warnIfEmpty(ConsulOption.NODE, "its host name");
         warnIfEmpty(ConsulOption.ADVERTISE, "its bind address");
-        checkBindAddress();
         new ServerCheck(agent, diagnostics).run();
     }
 
@@ -138,15 +136,6 @@ public final class DefinitionCheck {
             String flag = option.names().getFirst();
             diagnostics.warn(given.get().by() + " is empty, so Consul takes " + fallback + "; remove it and " + flag
                     + " is derived");
-        }
-    }
-
-    private void checkBindAddress() {
-        Optional<Setting> bind = explicit.find(ConsulOption.BIND);
-        if (bind.isPresent() && !Addresses.canBeBound(bind.get().value())) {
-            diagnostics.warnOfRefusal(new Problem(
-                    bind.get().by() + " is not an IP address, so Consul refuses it",
-                    "for the address of a network interface, set CONSUL_BIND_INTERFACE to its name"));
         }
     }
 }
