@@ -26,9 +26,9 @@ public final class ReadmeFigures {
                 | the servers are deployed | time without writes | %s |
                 | | failed writes / failed lookups | %s |
                 | | time in all | %s |
-                | | fewest voters, of 3 | %s |
+                | | fewest voters, running or not | %s |
                 | the clients are deployed | time without the local API | %s; with a standby %s |
-                | the leader goes silent | time without writes | %s |
+                | the leader freezes | time without writes | %s |
                 | two of three servers are lost | time to a leader | by hand | by hand | by hand | %s |
                 | all servers are lost | time from the new servers' start to the restore | by hand | by hand | by hand | %s |
 
