@@ -62,7 +62,7 @@ public final class Readiness {
         return !read.isRefusedWith(500) && !(read instanceof ApiAnswer.Unreachable);
     }
 
-    /// Why this server's vote doesn't help to commit a write; empty if it does.
+    /// Why this server isn't a healthy voter that the leader has replicated to; empty if it is one.
     ///
     /// Autopilot goes by heartbeats, which reach a restarted server at once. But the leader's replication to that
     /// server backs off for up to 10 s (`replicateTo` in raft's `replication.go`).
