@@ -45,8 +45,8 @@
 
         <!-- Run time -->
         <okhttp.version>5.5.1</okhttp.version>
-        <aws-sdk.version>2.57.8</aws-sdk.version>
-        <jackson.version>2.22.4</jackson.version>
+        <aws-sdk.version>2.59.7</aws-sdk.version>
+        <jackson.version>2.23.0</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
         <picocli.version>4.7.7</picocli.version>
         <jspecify.version>1.0.1</jspecify.version>
