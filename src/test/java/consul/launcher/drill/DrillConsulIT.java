@@ -39,7 +39,7 @@ final class DrillConsulIT {
         PrintStream out = System.out;
         try (Stage stage = new Stage(LAUNCHER, RealConsul.find(), directory, Run.quick(Scenario.REFRESH), out)) {
             stage.form(3);
-            LocalAgent follower = stage.follower();
+            LocalAgent follower = stage.instances().follower();
 
             new Replacement(stage).replace(List.of(follower), 1, Replacement.Order.TERMINATE);
 

@@ -221,17 +221,18 @@ public final class Main {
             new ScenarioPlayer(run.scenario(), stage).play();
         } catch (AssertionError | RuntimeException e) {
             result = "FAILED: " + e.getMessage();
-            stage.note(result);
-            stage.showLogs();
+            stage.report().note(result);
+            stage.report().showLogs();
         }
         try {
             stage.close();
             Runtime.getRuntime().removeShutdownHook(stop);
         } catch (AssertionError | IllegalStateException e) {
-            stage.note(String.valueOf(e.getMessage()));
+            stage.report().note(String.valueOf(e.getMessage()));
         }
         StringBuilder text = new StringBuilder(result);
-        stage.figures()
+        stage.report()
+                .figures()
                 .forEach((name, value) ->
                         text.append("; ").append(name).append(": ").append(value));
         return text.toString();

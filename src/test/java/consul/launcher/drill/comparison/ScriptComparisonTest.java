@@ -3,9 +3,9 @@ package consul.launcher.drill.comparison;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.drill.load.Answers;
-import consul.launcher.drill.load.Answers.Verdict;
 import consul.launcher.drill.load.Caller.Route;
 import consul.launcher.drill.load.KnownService;
+import consul.launcher.drill.load.KnownService.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,10 @@ package consul.launcher.drill.comparison;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import consul.launcher.drill.load.Answers.Verdict;
 import consul.launcher.drill.load.Caller;
 import consul.launcher.drill.load.KnownService;
+import consul.launcher.drill.load.KnownService.Verdict;
+import consul.launcher.drill.stage.AgentStarter;
 import consul.launcher.drill.stage.EcsService;
 import consul.launcher.drill.stage.EcsService.Pace;
 import consul.launcher.drill.stage.ServiceTemplate;
@@ -56,7 +57,7 @@ final class ComparedCluster implements AutoCloseable {
         ServiceTemplate task = contender == Contender.LAUNCHER
                 ? template(role)
                 : template(role).forScript(checkOfScript);
-        stage.setForRole(role, task.environment());
+        stage.starter().setForRole(role, task.environment());
         return new EcsService(stage, task, stage.hasDefaultTimes() ? Pace.REAL_TIME : Pace.FASTEST);
     }
 
@@ -78,12 +79,12 @@ final class ComparedCluster implements AutoCloseable {
     }
 
     private void formServers() {
-        stage.useRaftMultiplier(raftMultiplier());
+        stage.starter().useRaftMultiplier(raftMultiplier());
         if (contender == Contender.LAUNCHER) {
             stage.form(SERVERS);
         } else {
-            stage.setScriptFlags(Role.SERVER, flagsOfScript(Role.SERVER));
-            stage.setScriptFlags(Role.CLIENT, flagsOfScript(Role.CLIENT));
+            stage.starter().setScriptFlags(Role.SERVER, flagsOfScript(Role.SERVER));
+            stage.starter().setScriptFlags(Role.CLIENT, flagsOfScript(Role.CLIENT));
             startConsulBySetsid();
             stage.formByScript();
         }
@@ -94,7 +95,7 @@ final class ComparedCluster implements AutoCloseable {
     private int raftMultiplier() {
         String ofTemplates = template(Role.SERVER).environment().get("CONSUL_RAFT_MULTIPLIER");
         if (contender == Contender.DEFAULT_SCRIPT || ofTemplates == null) {
-            return Stage.DEFAULT_RAFT_MULTIPLIER;
+            return AgentStarter.DEFAULT_RAFT_MULTIPLIER;
         }
         return Integer.parseInt(ofTemplates);
     }
@@ -107,7 +108,7 @@ final class ComparedCluster implements AutoCloseable {
         if (contender == Contender.LEAVING_SCRIPT && role == Role.SERVER) {
             flags.add("-hcl=leave_on_terminate=true");
         }
-        stage.note(contender.label() + ": a " + role + " gets " + flags);
+        stage.report().note(contender.label() + ": a " + role + " gets " + flags);
         return flags;
     }
 
@@ -143,13 +144,13 @@ final class ComparedCluster implements AutoCloseable {
                 """.formatted(stage.cluster().consul().binary());
         Unchecked.io(() -> Files.writeString(wrapper, text));
         Unchecked.io(() -> Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------")));
-        stage.set("PATH", directory + ":" + System.getenv("PATH"));
+        stage.starter().set("PATH", directory + ":" + System.getenv("PATH"));
     }
 
     private void startClient() {
-        LocalAgent client = clientService.adopt(stage.launchClient());
+        LocalAgent client = clientService.adopt(stage.instances().launchClient());
         clients.add(client);
-        Resolver resolver = stage.startResolver(client);
+        Resolver resolver = stage.instances().startResolver(client);
         resolvers.add(resolver);
         callers.addAll(List.of(Caller.byDns(client), Caller.byHttp(client), Caller.byResolver(resolver)));
     }

@@ -1,8 +1,8 @@
 package consul.launcher.drill.comparison;
 
 import consul.launcher.drill.load.Answers;
-import consul.launcher.drill.load.Answers.Verdict;
 import consul.launcher.drill.load.Caller.Route;
+import consul.launcher.drill.load.KnownService.Verdict;
 import consul.launcher.drill.load.Probe;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.LocalAgent;
@@ -38,7 +38,7 @@ final class ComparedRun implements AutoCloseable {
     void quietTime() {
         var lookups = new LookupLoad(cluster);
         lookups.sendBursts();
-        lookups.sendDuring(() -> stage.letPass(QUIET_TIME));
+        lookups.sendDuring(() -> stage.faults().letPass(QUIET_TIME));
         add(
                 Figure.QUIET_WRONG_ANSWERS,
                 lookups.answers().countByAnyRoute(Verdict.FAILED, Verdict.SHORT, Verdict.EMPTY));
@@ -99,7 +99,7 @@ final class ComparedRun implements AutoCloseable {
 
     private void awaitSoundCluster() {
         for (LocalAgent server : stage.servers()) {
-            stage.awaitCaughtUp(server);
+            stage.await().caughtUp(server);
         }
         int members = ComparedCluster.SERVERS + ComparedCluster.CLIENTS;
         for (LocalAgent client : cluster.clients()) {
@@ -111,7 +111,7 @@ final class ComparedRun implements AutoCloseable {
 
     /// A frozen process closes no connection, so the others learn of it only by their timeouts.
     private void freezeLeader() {
-        LocalAgent leader = stage.leader();
+        LocalAgent leader = stage.instances().leader();
         leader.signalConsul("STOP");
         List<WriteLoad> writes = startWrites();
         try {
@@ -138,7 +138,7 @@ final class ComparedRun implements AutoCloseable {
     }
 
     private Answers noted(Answers answers) {
-        stage.note(contender.label() + ": " + answers);
+        stage.report().note(contender.label() + ": " + answers);
         return answers;
     }
 
@@ -149,7 +149,7 @@ final class ComparedRun implements AutoCloseable {
 
     private void add(Figure figure, Number value) {
         results.add(contender, figure, value.doubleValue());
-        stage.note(contender.label() + ": " + figure.fullLabel() + ": " + value);
+        stage.report().note(contender.label() + ": " + figure.fullLabel() + ": " + value);
     }
 
     @Override

@@ -72,7 +72,7 @@ final class LookupLoad {
     }
 
     private void lookUp(Caller caller, KnownService service) {
-        Answers.Verdict verdict = caller.lookUp(service);
+        KnownService.Verdict verdict = caller.lookUp(service);
         answers.add(caller.route(), verdict);
     }
 

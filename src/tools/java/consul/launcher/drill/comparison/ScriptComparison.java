@@ -29,15 +29,19 @@ public final class ScriptComparison {
     public void play() {
         stage.endWrites();
         for (int run = 1; run <= RUNS; run++) {
-            stage.note("run " + run + " of " + RUNS);
+            stage.report().note("run " + run + " of " + RUNS);
             playSideBySide(Contender.LAUNCHER, Contender.LEAVING_SCRIPT);
             playSideBySide(Contender.TUNED_SCRIPT, Contender.DEFAULT_SCRIPT);
         }
-        stage.note("medians and ranges, with " + stage.cluster().consul().version() + ":\n\n" + results.table());
+        stage.report()
+                .note("medians and ranges, with " + stage.cluster().consul().version() + ":\n\n" + results.table());
         var goals = new Goals(results);
         goals.general().forEach(this::check);
         if (stage.cluster().consul().isBefore(1, 15)) {
-            stage.figure("the servers' deployment's times", "not checked, since this Consul hands no leadership over");
+            stage.report()
+                    .figure(
+                            "the servers' deployment's times",
+                            "not checked, since this Consul hands no leadership over");
         } else {
             goals.ofHandover().forEach(this::check);
         }
@@ -57,6 +61,6 @@ public final class ScriptComparison {
     }
 
     private void check(Goals.Goal goal) {
-        stage.figure(goal.name(), goal.value(), goal.most());
+        stage.report().figure(goal.name(), goal.value(), goal.most());
     }
 }

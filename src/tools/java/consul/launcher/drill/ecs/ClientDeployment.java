@@ -55,21 +55,24 @@ final class ClientDeployment implements AutoCloseable {
     void playWithoutStandby(String managementToken) {
         form(Optional.empty(), Pace.SLOWEST);
         deploy(startPatroni(managementToken, Patroni.Settings.FAILSAFE));
-        stage.figure("no API, longest", longestAbsence(apis));
-        stage.figure("own services out, longest with a TTL check", longestAbsence(listedByTtl));
-        stage.figure("with an HTTP check", longestAbsence(listedByHttp));
+        stage.report().figure("no API, longest", longestAbsence(apis));
+        stage.report().figure("own services out, longest with a TTL check", longestAbsence(listedByTtl));
+        stage.report().figure("with an HTTP check", longestAbsence(listedByHttp));
     }
 
     /// With Patroni's defaults. A revision without a standby is played without one.
     void playWithStandby(String managementToken) {
         form(ServiceTemplate.ofStandby(launcher), Pace.SLOWEST);
         deploy(startPatroni(managementToken, Patroni.Settings.DEFAULTS));
-        stage.figure(
-                "handovers",
-                apis.stream().mapToInt(api -> api.periodsOf(false).size()).sum());
-        stage.figure("no API, longest", longestAbsence(apis), LONGEST_HANDOVER);
-        stage.figure("own services out, longest with a TTL check", longestAbsence(listedByTtl), Duration.ZERO);
-        stage.figure("with an HTTP check", longestAbsence(listedByHttp), Duration.ZERO);
+        stage.report()
+                .figure(
+                        "handovers",
+                        apis.stream()
+                                .mapToInt(api -> api.periodsOf(false).size())
+                                .sum());
+        stage.report().figure("no API, longest", longestAbsence(apis), LONGEST_HANDOVER);
+        stage.report().figure("own services out, longest with a TTL check", longestAbsence(listedByTtl), Duration.ZERO);
+        stage.report().figure("with an HTTP check", longestAbsence(listedByHttp), Duration.ZERO);
     }
 
     /// The new revision trusts another authority, which only shows when its Consul runs.
@@ -77,19 +80,21 @@ final class ClientDeployment implements AutoCloseable {
         form(Optional.of(ServiceTemplate.ofStandby(launcher).orElseThrow()), Pace.FAST);
         String authority = "CONSUL_TLS_CA";
         String right = clients.getFirst().environment().getOrDefault(authority, "");
-        stage.set(authority, ClusterSecrets.certificates(stage.cluster()).getOrDefault(authority, ""));
+        stage.starter()
+                .set(authority, ClusterSecrets.certificates(stage.cluster()).getOrDefault(authority, ""));
 
         try (var without = new Probe<>(this::instancesWithoutClient)) {
             EcsService first = services.getFirst();
             first.beginDeployment();
             stage.until("ECS to replace a new task", () -> !first.replaced().isEmpty());
-            stage.note("the way back");
-            stage.set(authority, right);
+            stage.report().note("the way back");
+            stage.starter().set(authority, right);
             first.deploy();
-            stage.figure(
-                    "no client on either instance, longest",
-                    Probe.longestPeriodOf(2L, List.of(without)),
-                    Duration.ZERO);
+            stage.report()
+                    .figure(
+                            "no client on either instance, longest",
+                            Probe.longestPeriodOf(2L, List.of(without)),
+                            Duration.ZERO);
         }
         services.getLast().awaitHealthy();
     }
@@ -99,19 +104,21 @@ final class ClientDeployment implements AutoCloseable {
     }
 
     private void form(Optional<ServiceTemplate> standby, Pace pace) {
-        stage.setForRole(Role.SERVER, ServiceTemplate.of(launcher, Role.SERVER).environment());
+        stage.starter()
+                .setForRole(
+                        Role.SERVER, ServiceTemplate.of(launcher, Role.SERVER).environment());
         stage.form(3);
         stage.endWrites();
         ServiceTemplate template = ServiceTemplate.of(launcher, Role.CLIENT);
-        stage.setForRole(Role.CLIENT, template.environment());
+        stage.starter().setForRole(Role.CLIENT, template.environment());
         EcsService first = addService(template, pace);
-        clients.add(first.adopt(stage.launchClient()));
-        clients.add(first.adopt(stage.launchClient()));
+        clients.add(first.adopt(stage.instances().launchClient()));
+        clients.add(first.adopt(stage.instances().launchClient()));
         stage.until("the clients to work", () -> instancesWithoutClient() == 0);
         if (standby.isPresent()) {
             EcsService second = addService(standby.get(), pace);
-            clients.forEach(client ->
-                    second.adopt(stage.start(client.spec(), standby.get().environment())));
+            clients.forEach(client -> second.adopt(
+                    stage.instances().start(client.spec(), standby.get().environment())));
         }
         services.forEach(EcsService::awaitHealthy);
     }
@@ -132,7 +139,7 @@ final class ClientDeployment implements AutoCloseable {
         Patroni replica = Patroni.start(stage.cluster(), clients.getLast(), token, settings);
         closers.push(replica::close);
         replica.awaitReplica();
-        stage.note("Patroni has a primary and a replica");
+        stage.report().note("Patroni has a primary and a replica");
         return primary;
     }
 
@@ -142,13 +149,15 @@ final class ClientDeployment implements AutoCloseable {
 
         services.forEach(EcsService::deploy);
 
-        stage.figure(
-                "lookups at the resolver",
-                lookups.stream().mapToLong(Probe::count).sum());
-        stage.figure("failed", countLookups(Outcome.FAILED), 0);
-        stage.figure("NXDOMAIN for an instance whose client runs", countLookups(Outcome.MISSING), 0);
-        stage.figure("demotions of Patroni's primary", primary.demotions(), 0);
-        stage.figure("failovers", primary.isPrimary() && primary.timeline().orElse(0) == 1 ? 0 : 1, 0);
+        stage.report()
+                .figure(
+                        "lookups at the resolver",
+                        lookups.stream().mapToLong(Probe::count).sum());
+        stage.report().figure("failed", countLookups(Outcome.FAILED), 0);
+        stage.report().figure("NXDOMAIN for an instance whose client runs", countLookups(Outcome.MISSING), 0);
+        stage.report().figure("demotions of Patroni's primary", primary.demotions(), 0);
+        stage.report()
+                .figure("failovers", primary.isPrimary() && primary.timeline().orElse(0) == 1 ? 0 : 1, 0);
     }
 
     /// Starts the applications of one instance, and the resolver at which the other looks them up.
@@ -157,7 +166,7 @@ final class ClientDeployment implements AutoCloseable {
         closers.push(beating::close);
         var checked = new Application(client);
         closers.push(checked::close);
-        Resolver resolver = stage.startResolver(other);
+        Resolver resolver = stage.instances().startResolver(other);
         closers.push(resolver::close);
         // A handover misses a change of status in its last second, and a new check begins as critical.
         stage.until("the HTTP check to pass twice", checked::isSettled);

@@ -25,7 +25,7 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
     static ClientEnd form(Stage stage, EcsService clients) {
         stage.form(3);
         stage.endWrites();
-        LocalAgent client = clients.adopt(stage.launchClient());
+        LocalAgent client = clients.adopt(stage.instances().launchClient());
         clients.awaitHealthy();
         return new ClientEnd(stage, clients, client);
     }
@@ -37,17 +37,17 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
 
             clients.drain(client.spec(), () -> removal.completeAsync(() -> deregister(application), later));
 
-            stage.figure("the service is gone after", removal.join(), LONGEST_REMOVAL);
+            stage.report().figure("the service is gone after", removal.join(), LONGEST_REMOVAL);
         }
         stage.until("gossip to notice", () -> status().equals("left") || status().equals("failed"));
-        stage.figure("the node is", status());
-        stage.figure("failed nodes", status().equals("failed") ? 1 : 0, 0);
+        stage.report().figure("the node is", status());
+        stage.report().figure("failed nodes", status().equals("failed") ? 1 : 0, 0);
     }
 
     /// Returns for how long the service passed afterwards.
     private Duration deregister(Heartbeats application) {
         Instant asked = Instant.now();
-        stage.figure("refused deregistrations", application.deregister() ? 0 : 1, 0);
+        stage.report().figure("refused deregistrations", application.deregister() ? 0 : 1, 0);
         stage.until("the service to go", () -> !isListed(application.service()));
         return Duration.between(asked, Instant.now());
     }
@@ -60,7 +60,7 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
         String service;
         try (Heartbeats application = startApplication()) {
             service = application.service();
-            stage.letPass(clients.template().restartAttemptPeriod().orElse(Duration.ZERO));
+            stage.faults().letPass(clients.template().restartAttemptPeriod().orElse(Duration.ZERO));
             endConsul("KILL", "the API is back after a crash");
             clients.awaitHealthy();
             stage.until("the launcher to see that", this::isHealthy);
@@ -77,11 +77,11 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
     private void endConsul(String signal, String figure) {
         ProcessHandle consul = current().processes("consul").getFirst();
         Instant sent = Instant.now();
-        stage.note("Consul gets " + signal);
+        stage.report().note("Consul gets " + signal);
         Running.send(signal, Long.toString(consul.pid()));
         stage.until("Consul to end", () -> Running.isGone(consul));
         stage.until("the API", () -> client.leader().isPresent());
-        stage.figure(figure, Duration.between(sent, Instant.now()), Duration.ofMinutes(3));
+        stage.report().figure(figure, Duration.between(sent, Instant.now()), Duration.ofMinutes(3));
     }
 
     /// The application is killed before it has deregistered, and doesn't come back.
@@ -93,11 +93,12 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
             stage.until(
                     "the dead service to be removed",
                     () -> !client.get("/v1/agent/services").orElseThrow().contains(service));
-            stage.figure(
-                    "after a reboot a dead service passes for",
-                    listed.periodsOf(true).stream().reduce(Duration.ZERO, Duration::plus));
+            stage.report()
+                    .figure(
+                            "after a reboot a dead service passes for",
+                            listed.periodsOf(true).stream().reduce(Duration.ZERO, Duration::plus));
         }
-        stage.figure("it is removed after", booted, Instant.now());
+        stage.report().figure("it is removed after", booted, Instant.now());
     }
 
     private LocalAgent current() {

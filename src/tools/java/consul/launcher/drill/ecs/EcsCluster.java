@@ -28,19 +28,22 @@ final class EcsCluster implements AutoCloseable {
 
     /// Returns when all tasks are healthy, and the applications find each other. Writes then go through the clients.
     void form() {
-        form(stage::launchClient);
+        form(stage.instances()::launchClient);
     }
 
     /// As above, and the second client joins only by tag.
     void formWithClientByTag() {
         // The launcher trusts an older Consul's search at first, which would add up to 25 s to each start.
-        form(stage.cluster().consul().isBefore(1, 22) ? stage::launchClient : stage::launchSecureClientByTag);
+        form(
+                stage.cluster().consul().isBefore(1, 22)
+                        ? stage.instances()::launchClient
+                        : stage.instances()::launchSecureClientByTag);
     }
 
     private void form(Supplier<LocalAgent> launchSecondClient) {
         stage.form(3);
         stage.servers().forEach(servers::adopt);
-        List<LocalAgent> agents = List.of(stage.launchClient(), launchSecondClient.get());
+        List<LocalAgent> agents = List.of(stage.instances().launchClient(), launchSecondClient.get());
         agents.forEach(clients::adopt);
         for (LocalAgent agent : agents) {
             applications.add(
@@ -71,7 +74,7 @@ final class EcsCluster implements AutoCloseable {
     /// Lets a service fail, and waits until lookups show that. It takes its client to write, and the others to read.
     void failService(Application application) {
         application.fail();
-        stage.note("a service fails at " + application.client());
+        stage.report().note("a service fails at " + application.client());
         stage.until("its check to have run", application::isKnownToFail);
         lookups().awaitRight();
     }
@@ -79,7 +82,7 @@ final class EcsCluster implements AutoCloseable {
     /// Reports the lookups from a time on.
     Lookups.Tally report(String name, Instant since) {
         Lookups.Tally tally = lookups().since(since);
-        stage.figure(name, tally);
+        stage.report().figure(name, tally);
         return tally;
     }
 

@@ -31,8 +31,10 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
             case ECS_BAD_DEPLOYMENT -> badDeployment();
             case ECS_RESTORED -> {
                 if (stage.cluster().consul().isBefore(1, 10)) {
-                    stage.figure(
-                            "DNS at running clients", "not checked, since clients without streaming are restarted");
+                    stage.report()
+                            .figure(
+                                    "DNS at running clients",
+                                    "not checked, since clients without streaming are restarted");
                     restored();
                 } else {
                     requireDnsDuring(this::restored);
@@ -49,7 +51,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         try {
             loss.run();
         } finally {
-            stage.figure("failed DNS lookups at running clients", failedDnsAtRunningClients(began), 0);
+            stage.report().figure("failed DNS lookups at running clients", failedDnsAtRunningClients(began), 0);
         }
     }
 
@@ -61,10 +63,10 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
                 .filter(lookup -> lookup.outcome() == Outcome.FAILED)
                 .toList();
         if (!failed.isEmpty()) {
-            stage.note("the first failure: " + failed.getFirst());
-            stage.note("the last failure: " + failed.getLast());
+            stage.report().note("the first failure: " + failed.getFirst());
+            stage.report().note("the last failure: " + failed.getLast());
         }
-        stage.figure("DNS lookups at running clients", lookups.size());
+        stage.report().figure("DNS lookups at running clients", lookups.size());
         return failed.size();
     }
 
@@ -76,14 +78,14 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         dead.forEach(server -> ecs.servers().lose(server.spec()));
         awaitGossip(dead);
         Instant noticed = Instant.now();
-        stage.figure("gossip notices after", lost, noticed);
-        stage.figure("failed DNS lookups of new names", failedLookupsOfNewNames("alone"), 0);
-        dead.forEach(_ -> ecs.servers().adopt(stage.launch()));
+        stage.report().figure("gossip notices after", lost, noticed);
+        stage.report().figure("failed DNS lookups of new names", failedLookupsOfNewNames("alone"), 0);
+        dead.forEach(_ -> ecs.servers().adopt(stage.instances().launch()));
 
         waitBesideBlankServers();
-        stage.figure("lookups until then", ecs.lookups().since(lost).before(noticed));
+        stage.report().figure("lookups until then", ecs.lookups().since(lost).before(noticed));
         ecs.report("lookups afterwards", noticed);
-        stage.figure("replaced tasks with data or lookups", replacedBeside(survivor), 0);
+        stage.report().figure("replaced tasks with data or lookups", replacedBeside(survivor), 0);
 
         restartSurvivor(survivor);
         recoverByHand(stage.cluster().agent(survivor.spec().id()));
@@ -93,11 +95,12 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
     private void waitBesideBlankServers() {
         Duration patience = ecs.servers().template().patience();
         Instant end = Instant.now().plus(patience.multipliedBy(3));
-        stage.letPass(patience);
-        stage.figure(
-                "failed ones of new names beside blank replacements, of " + NEW_NAMES,
-                failedLookupsOfNewNames("blank"));
-        stage.letPass(Duration.between(Instant.now(), end));
+        stage.faults().letPass(patience);
+        stage.report()
+                .figure(
+                        "failed ones of new names beside blank replacements, of " + NEW_NAMES,
+                        failedLookupsOfNewNames("blank"));
+        stage.faults().letPass(Duration.between(Instant.now(), end));
     }
 
     private void awaitGossip(List<LocalAgent> dead) {
@@ -127,20 +130,20 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
     private void restartSurvivor(LocalAgent survivor) {
         long before = replacedBeside(survivor);
         Instant restarted = Instant.now();
-        stage.note("the survivor's task ends");
+        stage.report().note("the survivor's task ends");
         stage.cluster().agent(survivor.spec().id()).kill();
         ServiceTemplate template = ecs.servers().template();
-        stage.letPass(template.startPeriod().plus(template.patience().multipliedBy(2)));
+        stage.faults().letPass(template.startPeriod().plus(template.patience().multipliedBy(2)));
         ecs.report("lookups after the survivor's restart", restarted);
-        stage.figure("replaced tasks after it", replacedBeside(survivor) - before, 0);
+        stage.report().figure("replaced tasks after it", replacedBeside(survivor) - before, 0);
     }
 
     private void recoverByHand(LocalAgent survivor) {
-        stage.awaitLog(survivor, "consul-launcher recovery apply ");
+        stage.await().log(survivor, "consul-launcher recovery apply ");
         stage.cluster()
                 .ask(survivor, "recovery", "apply", LossDrill.planOf(survivor), "--yes")
                 .exits(0);
-        stage.awaitVoters(survivor, 3);
+        stage.await().voters(survivor, 3);
         ecs.servers().awaitHealthy();
         ecs.failService(ecs.applications().getFirst());
         stage.lost();
@@ -154,12 +157,12 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
 
         Duration gap = stage.writes().longestGap();
         if (stage.servers().getFirst().canTransferLeadership()) {
-            stage.figure("longest time without a write", gap, LONGEST_GAP);
+            stage.report().figure("longest time without a write", gap, LONGEST_GAP);
         } else {
-            stage.figure("longest time without a write", gap);
+            stage.report().figure("longest time without a write", gap);
         }
         Tally lookups = ecs.report("lookups", began);
-        stage.figure("failed DNS lookups", lookups.by(Protocol.DNS).count(Outcome.FAILED), 0);
+        stage.report().figure("failed DNS lookups", lookups.by(Protocol.DNS).count(Outcome.FAILED), 0);
         ecs.lookups().awaitRight();
         Stage.require(stage.lost() == 0, "no acknowledged write is lost");
     }
@@ -168,15 +171,18 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
     private void badDeployment() {
         List<LocalAgent> old = stage.servers();
         Instant began = Instant.now();
-        ClusterSecrets.certificates(stage.cluster()).forEach(stage::set);
+        ClusterSecrets.certificates(stage.cluster()).forEach(stage.starter()::set);
         ecs.servers().beginDeployment();
 
         stage.until(
                 "ECS to replace the new task", () -> !ecs.servers().replaced().isEmpty());
-        stage.figure(
-                "servers stopped",
-                old.stream().filter(server -> !server.process().isAlive()).count(),
-                1);
+        stage.report()
+                .figure(
+                        "servers stopped",
+                        old.stream()
+                                .filter(server -> !server.process().isAlive())
+                                .count(),
+                        1);
         Stage.require(stage.writes().goOn(Eventually.PATIENCE), "writes go on");
         ecs.report("lookups", began);
     }
@@ -189,24 +195,24 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         Instant lost = Instant.now();
         List<LocalAgent> old = stage.servers();
         old.forEach(server -> ecs.servers().lose(server.spec()));
-        stage.set("CONSUL_SNAPSHOT_RESTORE", "advise");
-        old.forEach(_ -> ecs.servers().adopt(stage.launch()));
-        LocalAgent leader = stage.awaitAnyLog("By hand: consul-launcher snapshot restore ");
-        LocalAgent early = ecs.clients().adopt(stage.launchClient());
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "advise");
+        old.forEach(_ -> ecs.servers().adopt(stage.instances().launch()));
+        LocalAgent leader = stage.await().anyLog("By hand: consul-launcher snapshot restore ");
+        LocalAgent early = ecs.clients().adopt(stage.instances().launchClient());
         stage.until(early + " to be ready", early::isReady);
 
         stage.cluster().ask(leader, "snapshot", "restore", "--yes", "latest").exits(0);
         Instant restored = Instant.now();
         awaitWorkingClients(early);
-        stage.figure("all clients work after the restore", restored, Instant.now());
+        stage.report().figure("all clients work after the restore", restored, Instant.now());
         ecs.failService(ecs.applications().getFirst());
 
         ecs.servers().deploy();
         Instant deployed = Instant.now();
         awaitWorkingClients(early);
-        stage.figure("all clients work after the next deployment", deployed, Instant.now());
+        stage.report().figure("all clients work after the next deployment", deployed, Instant.now());
         ecs.failService(ecs.applications().getLast());
-        stage.figure("clients replaced", ecs.clients().replaced().size());
+        stage.report().figure("clients replaced", ecs.clients().replaced().size());
         ecs.report("lookups", lost);
     }
 

@@ -43,9 +43,12 @@ final class RestoredLocks {
 
     static RestoredLocks form(Stage stage) {
         Path launcher = stage.cluster().launcher();
-        stage.setForRole(Role.CLIENT, ServiceTemplate.of(launcher, Role.CLIENT).environment());
+        stage.starter()
+                .setForRole(
+                        Role.CLIENT, ServiceTemplate.of(launcher, Role.CLIENT).environment());
         stage.form(3);
-        List<LocalAgent> clients = List.of(stage.launchClient(), stage.launchClient());
+        List<LocalAgent> clients =
+                List.of(stage.instances().launchClient(), stage.instances().launchClient());
         stage.until("the clients to be ready", () -> clients.stream().allMatch(LocalAgent::isReady));
         return new RestoredLocks(stage, clients);
     }
@@ -75,7 +78,7 @@ final class RestoredLocks {
                                 members.contains(clients.getLast().spec().id()))
                         .isPresent());
         stage.cluster().ask(server(), "snapshot", "save").exits(0);
-        stage.note("a snapshot has the lock of " + former);
+        stage.report().note("a snapshot has the lock of " + former);
 
         stage.until("a switchover", () -> current.isPrimary() || former.switchOver());
         current.awaitPrimary();
@@ -83,7 +86,7 @@ final class RestoredLocks {
         current.sql("ALTER ROLE replicator NOLOGIN");
         current.sql("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_replication");
         current.sql("INSERT INTO orders SELECT generate_series(1, " + ROWS + ")");
-        stage.note(current + " is the primary, and has rows that its replica lacks");
+        stage.report().note(current + " is the primary, and has rows that its replica lacks");
 
         register(OLD_ADDRESS);
         stage.until("the names to be cached", () -> isTaggedAsPrimary(clients.getLast()) && isDnsRight(OLD_ADDRESS));
@@ -93,22 +96,28 @@ final class RestoredLocks {
     private void loseAndRestore(Patroni former, Patroni current) {
         try (var twoPrimaries = new Probe<>(() -> former.isPrimary() && current.isPrimary())) {
             List<LocalAgent> lost = stage.servers();
-            lost.forEach(server -> stage.lose(server, "terminate"));
-            lost.forEach(_ -> stage.launch());
-            stage.awaitAnyLog("launcher: restored ");
+            lost.forEach(server -> stage.faults().lose(server, "terminate"));
+            lost.forEach(_ -> stage.instances().launch());
+            stage.await().anyLog("launcher: restored ");
             Instant restored = Instant.now();
 
             try (var dns = new Probe<>(this::isDnsBehindCatalog)) {
                 register(NEW_ADDRESS);
                 stage.until("the registration", this::isInCatalog);
-                stage.figure("the service is in the catalog after the restore", restored, Instant.now());
-                stage.letPass(SETTLING);
+                stage.report().figure("the service is in the catalog after the restore", restored, Instant.now());
+                stage.faults().letPass(SETTLING);
                 reportRows(former, current);
-                stage.figure(
-                        "times with two primaries", twoPrimaries.periodsOf(true).size(), 0);
+                stage.report()
+                        .figure(
+                                "times with two primaries",
+                                twoPrimaries.periodsOf(true).size(),
+                                0);
                 Duration wrong = dns.periodsOf(true).stream().reduce(Duration.ZERO, Duration::plus);
-                stage.figure("DNS is wrong after the registration for", wrong, LONGEST_WRONG_DNS);
-                stage.figure("the tag primary is on the primary", String.valueOf(isTaggedAsPrimary(clients.getLast())));
+                stage.report().figure("DNS is wrong after the registration for", wrong, LONGEST_WRONG_DNS);
+                stage.report()
+                        .figure(
+                                "the tag primary is on the primary",
+                                String.valueOf(isTaggedAsPrimary(clients.getLast())));
             }
         }
     }
@@ -116,7 +125,7 @@ final class RestoredLocks {
     private void reportRows(Patroni former, Patroni current) {
         stage.until("a primary", () -> former.isPrimary() || current.isPrimary());
         Patroni primary = former.isPrimary() ? former : current;
-        stage.figure("rows lost", ROWS - Long.parseLong(primary.sql("SELECT count(*) FROM orders")), 0);
+        stage.report().figure("rows lost", ROWS - Long.parseLong(primary.sql("SELECT count(*) FROM orders")), 0);
     }
 
     private void register(String address) {

@@ -75,7 +75,7 @@ public final class SecureDrill {
             default -> playUnderEcs(scenario);
         }
         if (WITH_SOUND_CATALOG.contains(scenario)) {
-            stage.figure("warnings that the catalog doesn't match", catalogWarnings(), 0);
+            stage.report().figure("warnings that the catalog doesn't match", catalogWarnings(), 0);
         }
     }
 
@@ -91,17 +91,17 @@ public final class SecureDrill {
     private void secure() {
         use(ClusterSecrets.all(cluster));
         cluster.useToken(secret(MANAGEMENT));
-        stage.set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
-        stage.set("CONSUL_SNAPSHOT_RESTORE", "auto");
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "auto");
     }
 
     private void playWithoutEcs(Scenario scenario) {
         if (Set.of(Scenario.SECURE_REFRESH, Scenario.SECURE_STRICT, Scenario.SECURE_FROM_STRICT)
                 .contains(scenario)) {
-            stage.set(ACCESS, "strict");
+            stage.starter().set(ACCESS, "strict");
         }
         stage.form(3);
-        stage.launchClient();
+        stage.instances().launchClient();
         checks().applicationRegistersAndResolves();
         switch (scenario) {
             case SECURE_REFRESH -> new Replacement(stage).replace(stage.servers(), 1, Replacement.Order.TERMINATE);
@@ -116,18 +116,18 @@ public final class SecureDrill {
 
     /// Only the replacements get the new mode.
     private void loseMajorityAfterChange(String access) {
-        stage.set(ACCESS, access);
+        stage.starter().set(ACCESS, access);
         new LossDrill(stage).majority();
     }
 
     /// The survivor can't ask replacements with another token, and a person does the step that it names.
     private void loseMajorityDuringRotation() {
-        stage.set(AGENT, UUID.randomUUID().toString());
+        stage.starter().set(AGENT, UUID.randomUUID().toString());
         LocalAgent survivor = stage.servers().getFirst();
         new LossDrill(stage).loseOthers(survivor);
-        stage.awaitLog(survivor, "restart this server with the new one");
+        stage.await().log(survivor, "restart this server with the new one");
         survivor.stop();
-        stage.awaitVoters(stage.restart(survivor), 3);
+        stage.await().voters(stage.instances().restart(survivor), 3);
         requireNoLoss();
     }
 
@@ -159,29 +159,30 @@ public final class SecureDrill {
 
     private void newCluster() {
         stage.endWrites();
-        stage.launchClient();
+        stage.instances().launchClient();
         LocalAgent server = launchServers();
-        stage.awaitLeader(server);
+        stage.await().leader(server);
         Instant leader = Instant.now();
         awaitTokens(server);
-        stage.figure(
-                "usable tokens after the first leader",
-                Duration.between(leader, Instant.now()),
-                LONGEST_WAIT_FOR_TOKENS);
-        checks().runAll(stage.address(42));
+        stage.report()
+                .figure(
+                        "usable tokens after the first leader",
+                        Duration.between(leader, Instant.now()),
+                        LONGEST_WAIT_FOR_TOKENS);
+        checks().runAll(stage.instances().address(42));
     }
 
     private void restore() {
         stage.endWrites();
         cluster.ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
-        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        stage.servers().forEach(server -> stage.faults().lose(server, "terminate"));
         use(ClusterSecrets.tokens());
         cluster.useToken(secret(MANAGEMENT));
         LocalAgent server = launchServers();
-        stage.awaitAnyLog("launcher: restored ");
+        stage.await().anyLog("launcher: restored ");
         Instant restored = Instant.now();
         awaitTokens(server);
-        stage.figure("new tokens after the restore", restored, Instant.now());
+        stage.report().figure("new tokens after the restore", restored, Instant.now());
         requireNoLoss();
     }
 
@@ -194,14 +195,14 @@ public final class SecureDrill {
         String snapshot = cluster.share("by-hand").resolve("wide.snap").toString();
         writePolicy(server, narrow.replace("operator = \\\"read", "operator = \\\"write"));
         // With TLS, Consul may cut off a snapshot that a follower forwards.
-        manage(stage.leader(), "snapshot", "save", snapshot);
+        manage(stage.instances().leader(), "snapshot", "save", snapshot);
         writePolicy(server, narrow);
 
         manage(server, "snapshot", "restore", snapshot);
         Instant restored = Instant.now();
         Stage.require(isWide(server), "the restore has brought the wide policy back");
         Eventually.until("the narrow policy", LONGEST_WIDE_POLICY, () -> !isWide(server));
-        stage.figure("narrow again after the restore", restored, Instant.now());
+        stage.report().figure("narrow again after the restore", restored, Instant.now());
     }
 
     private static String agentPolicy(LocalAgent server) {
@@ -231,23 +232,23 @@ public final class SecureDrill {
         Instant began = Instant.now();
         use(ClusterSecrets.all(cluster));
 
-        stage.set("CONSUL_ACL_POLICY", "allow");
-        stage.set("CONSUL_TLS_VERIFY", "none");
-        stage.configure("\"encrypt_verify_incoming\": false, \"encrypt_verify_outgoing\": false");
+        stage.starter().set("CONSUL_ACL_POLICY", "allow");
+        stage.starter().set("CONSUL_TLS_VERIFY", "none");
+        stage.starter().configure("\"encrypt_verify_incoming\": false, \"encrypt_verify_outgoing\": false");
         deployServers(ecs);
-        stage.set(AUTHORITY, "");
+        stage.starter().set(AUTHORITY, "");
         deployClients(ecs);
 
         cluster.useToken(secret(MANAGEMENT));
-        stage.set(AUTHORITY, secret(AUTHORITY));
-        stage.set("CONSUL_TLS_VERIFY", "outgoing");
-        stage.configure("\"encrypt_verify_incoming\": false");
+        stage.starter().set(AUTHORITY, secret(AUTHORITY));
+        stage.starter().set("CONSUL_TLS_VERIFY", "outgoing");
+        stage.starter().configure("\"encrypt_verify_incoming\": false");
         deployServers(ecs);
         deployClients(ecs);
 
-        stage.set("CONSUL_ACL_POLICY", "deny");
-        stage.set("CONSUL_TLS_VERIFY", "all");
-        stage.configure("\"encrypt_verify_incoming\": true");
+        stage.starter().set("CONSUL_ACL_POLICY", "deny");
+        stage.starter().set("CONSUL_TLS_VERIFY", "all");
+        stage.starter().configure("\"encrypt_verify_incoming\": true");
         deployServers(ecs);
         deployClients(ecs);
 
@@ -264,7 +265,7 @@ public final class SecureDrill {
         String bothAuthorities = secret(AUTHORITY) + next.get(AUTHORITY);
 
         use(ClusterSecrets.tokens());
-        stage.set(AUTHORITY, bothAuthorities);
+        stage.starter().set(AUTHORITY, bothAuthorities);
         deployServers(ecs);
         deployClients(ecs);
         cluster.useToken(secret(MANAGEMENT));
@@ -274,14 +275,14 @@ public final class SecureDrill {
         ecs.applications().getFirst().fail();
 
         use(next);
-        stage.set(AUTHORITY, bothAuthorities);
+        stage.starter().set(AUTHORITY, bothAuthorities);
         deployServers(ecs);
 
         String gossipKey = runCommands("The gossip key", secret("CONSUL_ENCRYPT"))
                 .lines()
                 .toList()
                 .getLast();
-        stage.set("CONSUL_ENCRYPT", gossipKey);
+        stage.starter().set("CONSUL_ENCRYPT", gossipKey);
         use(next);
         deployServers(ecs);
         deployClients(ecs);
@@ -303,8 +304,8 @@ public final class SecureDrill {
             Instant settled = Instant.now();
             ecs.failService(ecs.applications().getLast());
             Lookups.Tally lookups = ecs.lookups().since(settled);
-            stage.figure("missing", lookups.count(Lookups.Outcome.MISSING), 0);
-            stage.figure("wrongly passing", lookups.count(Lookups.Outcome.WRONGLY_PASSING), 0);
+            stage.report().figure("missing", lookups.count(Lookups.Outcome.MISSING), 0);
+            stage.report().figure("wrongly passing", lookups.count(Lookups.Outcome.WRONGLY_PASSING), 0);
         } finally {
             ecs.report("lookups after the last deployment", deployed);
         }
@@ -333,14 +334,14 @@ public final class SecureDrill {
     }
 
     private LocalAgent launchServers() {
-        stage.launch();
-        stage.launch();
-        return stage.launch();
+        stage.instances().launch();
+        stage.instances().launch();
+        return stage.instances().launch();
     }
 
     private void awaitTokens(LocalAgent server) {
         stage.until("the tokens", () -> knows(server, token(AGENT)) && knows(server, token(DEFAULT)));
-        stage.note("the cluster knows the agent's and the default token");
+        stage.report().note("the cluster knows the agent's and the default token");
     }
 
     private static boolean knows(LocalAgent server, String token) {
@@ -351,7 +352,7 @@ public final class SecureDrill {
         stage.until("all servers to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
         checks().applicationRegistersAndResolves();
         checks().requestsWithoutTokenAreRefused();
-        stage.note("an application registers at the client, and a write without a token is refused");
+        stage.report().note("an application registers at the client, and a write without a token is refused");
     }
 
     private void requireNoLoss() {
@@ -360,7 +361,7 @@ public final class SecureDrill {
 
     private void use(Map<String, String> variables) {
         secrets.putAll(variables);
-        variables.forEach(stage::set);
+        variables.forEach(stage.starter()::set);
     }
 
     private String secret(String variable) {

@@ -25,7 +25,7 @@ public record BackoffDrill(Stage stage) {
         stage.endWrites();
         LocalAgent stopped = bootstrap();
         breakpoints.arm(FaultStep.SURVEY);
-        LocalAgent server = stage.restart(stopped);
+        LocalAgent server = stage.instances().restart(stopped);
         stage.until("the server to be ready", server::isReady);
         List<ProcessHandle> consul = server.processes("consul");
 
@@ -37,22 +37,23 @@ public record BackoffDrill(Stage stage) {
                 breakpoints.arm(FaultStep.SURVEY);
             }
             Duration pause = killAndAwaitNext(held);
-            stage.note("the next operator is started " + pause.toSeconds() + " s after the kill");
+            stage.report().note("the next operator is started " + pause.toSeconds() + " s after the kill");
             Stage.require(pause.toSeconds() >= least, "the pause is at least " + least + " s");
             Stage.require(server.isReady(), "the server stays ready");
             pauses.add(pause);
         }
-        stage.figure(
-                "seconds between operators",
-                pauses.stream().map(Duration::toSeconds).toList());
-        stage.figure("last pause", pauses.getLast(), LONGEST_PAUSE);
+        stage.report()
+                .figure(
+                        "seconds between operators",
+                        pauses.stream().map(Duration::toSeconds).toList());
+        stage.report().figure("last pause", pauses.getLast(), LONGEST_PAUSE);
         stage.until("the survey to be done", () -> Files.exists(stage.launcherFile(server, "ledger")));
         Stage.require(server.processes("consul").equals(consul), "Consul was never restarted");
     }
 
     /// The bootstrap needs an operator, so only the server's next start meets the fault. Returns it stopped.
     private LocalAgent bootstrap() {
-        LocalAgent server = stage.launch();
+        LocalAgent server = stage.instances().launch();
         stage.until("the server to be ready", server::isReady);
         server.stop();
         Unchecked.io(() -> Files.deleteIfExists(stage.launcherFile(server, "ledger")));

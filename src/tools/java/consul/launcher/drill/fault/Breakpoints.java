@@ -48,7 +48,7 @@ record Breakpoints(Stage stage, Path directory) {
         String agent = "-javaagent:" + jar + "=" + String.join(",", methods);
         String control = "-D" + BreakpointAgent.DIRECTORY + "=" + directory;
         // An AOT cache has classes that are linked already, which an agent can't change.
-        stage.set("CONSUL_LAUNCHER_JVM_OPTIONS", String.join(" ", "-XX:AOTMode=off", agent, control));
+        stage.starter().set("CONSUL_LAUNCHER_JVM_OPTIONS", String.join(" ", "-XX:AOTMode=off", agent, control));
         return new Breakpoints(stage, directory);
     }
 

@@ -34,7 +34,7 @@ final class Downtime {
         }
         // The last gap may have ended after the last probe.
         downtime.probe();
-        stage.figure("longest time without Consul", Duration.ofNanos(downtime.longestNanos), BOUND);
+        stage.report().figure("longest time without Consul", Duration.ofNanos(downtime.longestNanos), BOUND);
     }
 
     private synchronized void probe() {

@@ -36,7 +36,7 @@ record FaultWalk(Stage stage, Breakpoints breakpoints, ProcessFault fault) {
         }
         stage.servers().forEach(outage::awaitNewState);
         stage.until("all servers to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
-        stage.note("all servers are ready");
+        stage.report().note("all servers are ready");
     }
 
     private void strike(Outage outage, FaultStep step, Held held) {
@@ -44,7 +44,7 @@ record FaultWalk(Stage stage, Breakpoints breakpoints, ProcessFault fault) {
         if (step.state() == State.NEW) {
             stage.until("Consul to run", held.server()::answers);
         }
-        stage.note(step.label() + ": " + fault.label());
+        stage.report().note(step.label() + ": " + fault.label());
         fault.strike(stage, held);
 
         LocalAgent server = stage.cluster().agent(held.server().spec().id());
@@ -54,7 +54,7 @@ record FaultWalk(Stage stage, Breakpoints breakpoints, ProcessFault fault) {
             outage.requireOldState(server);
         } else {
             outage.awaitNewState(server);
-            stage.note("Consul runs with the new state");
+            stage.report().note("Consul runs with the new state");
         }
     }
 }

@@ -40,6 +40,6 @@ public enum ProcessFault {
         Running.kill(List.of(launcher));
         Eventually.until("the end of the dead launcher's operator", () -> Running.isGone(held.operator()));
         Running.kill(rest);
-        stage.restart(held.server());
+        stage.instances().restart(held.server());
     }
 }

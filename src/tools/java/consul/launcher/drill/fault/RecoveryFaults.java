@@ -30,7 +30,7 @@ public final class RecoveryFaults implements FaultWalk.Outage {
     public void play(ProcessFault fault, List<FaultStep> steps) {
         FaultWalk walk = new FaultWalk(stage, Breakpoints.install(stage), fault);
         stage.form(2);
-        stage.awaitVoters(survivor(), 2);
+        stage.await().voters(survivor(), 2);
         Downtime.measure(stage, () -> walk.play(this, steps));
 
         stage.until("the journal to be closed", () -> Files.notExists(stage.launcherFile(survivor(), "journal")));
@@ -41,9 +41,9 @@ public final class RecoveryFaults implements FaultWalk.Outage {
 
     @Override
     public void begin() {
-        stage.lose(stage.servers().getLast(), "terminate");
+        stage.faults().lose(stage.servers().getLast(), "terminate");
         stage.endWrites();
-        stage.awaitNoLeader(survivor());
+        stage.await().noLeader(survivor());
         oldState = raftState(survivor());
         Stage.require(oldState.size() == 3, "Consul tells its raft state: " + oldState);
     }
@@ -55,12 +55,12 @@ public final class RecoveryFaults implements FaultWalk.Outage {
         for (String file : List.of("launcher/journal", "launcher/peers.json", "raft/peers.json.launcher")) {
             Stage.require(Files.notExists(server.data().resolve(file)), "no " + file + " is left");
         }
-        stage.note("Consul runs with the old state");
+        stage.report().note("Consul runs with the old state");
     }
 
     @Override
     public void awaitNewState(LocalAgent server) {
-        stage.awaitLeader(server);
+        stage.await().leader(server);
         server.awaitPeers(1);
         Stage.require(stage.lost() == 0, "no write is lost");
     }

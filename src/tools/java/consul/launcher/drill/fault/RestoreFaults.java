@@ -23,10 +23,10 @@ public final class RestoreFaults implements FaultWalk.Outage {
 
     public void play(ProcessFault fault) {
         FaultWalk walk = new FaultWalk(stage, Breakpoints.install(stage), fault);
-        stage.set("CONSUL_SNAPSHOT_URL", "file://" + store);
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "10s");
-        stage.set("CONSUL_SNAPSHOT_RESTORE", "auto");
-        stage.set("TMPDIR", stage.cluster().share("tmp").toString());
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "auto");
+        stage.starter().set("TMPDIR", stage.cluster().share("tmp").toString());
         stage.writeToReadyServersOnly();
         stage.form(servers);
         stage.endWrites();
@@ -45,9 +45,9 @@ public final class RestoreFaults implements FaultWalk.Outage {
 
     @Override
     public void begin() {
-        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        stage.servers().forEach(server -> stage.faults().lose(server, "terminate"));
         for (int i = 0; i < servers; i++) {
-            stage.launch();
+            stage.instances().launch();
         }
     }
 
@@ -57,25 +57,25 @@ public final class RestoreFaults implements FaultWalk.Outage {
         String keys = LocalCluster.value(() -> "the keys of " + server, () -> server.get("/v1/kv/?keys&consistent"));
         boolean hasData = keys.contains("drill/");
         if (hasData && servers > 1) {
-            stage.note("the next leader has restored the snapshot while " + server + " was started again");
+            stage.report().note("the next leader has restored the snapshot while " + server + " was started again");
             awaitNewState(server);
             return;
         }
         Stage.require(!hasData, "nothing is restored");
         Stage.require(!anyWasReady, "nobody is ready before the restore");
-        stage.note("Consul runs with the old state");
+        stage.report().note("Consul runs with the old state");
     }
 
     @Override
     public void awaitNewState(LocalAgent server) {
-        stage.awaitLeader(server);
+        stage.await().leader(server);
         Stage.require(stage.lost() == 0, "every write of the snapshot is there");
     }
 
     private void awaitAnotherSnapshot() {
         List<Path> before = snapshots();
         stage.until("another snapshot", () -> !before.containsAll(snapshots()));
-        stage.note("a snapshot was taken");
+        stage.report().note("a snapshot was taken");
     }
 
     private List<Path> snapshots() {

@@ -86,7 +86,9 @@ final class ClientWatch implements AutoCloseable {
         began = Instant.now();
         Instant bound = began.plus(BOUND);
         Instant end = Collections.max(List.of(lastChangeOfServers().plus(REBALANCE), bound.plus(SHORTEST_WATCH)));
-        stage.note("the clients are watched for " + Duration.between(began, end).toSeconds() + " s");
+        stage.report()
+                .note("the clients are watched for "
+                        + Duration.between(began, end).toSeconds() + " s");
 
         changeCatalog();
         watchUntil(bound);
@@ -95,8 +97,8 @@ final class ClientWatch implements AutoCloseable {
         changeCatalog();
         watchUntilFollowed();
 
-        stage.figure("last wrong answer within the bound", rightAfter);
-        stage.figure("lookups judged", judged);
+        stage.report().figure("last wrong answer within the bound", rightAfter);
+        stage.report().figure("lookups judged", judged);
         if (!wrong.isEmpty()) {
             throw new AssertionError("wrong answers, later than %d s after the servers were one cluster:\n    %s"
                     .formatted(BOUND.toSeconds(), String.join("\n    ", wrong.report(began))));

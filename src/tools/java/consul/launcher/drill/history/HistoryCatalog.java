@@ -46,7 +46,8 @@ final class HistoryCatalog {
                 "{\"Node\": \"%s\"}".formatted(tagged.remove().name()));
         addTaggedInstance();
         registerUntaggedInstance();
-        stage.note("the catalog changes: an instance fails, one is deregistered, one is new, and a node moves");
+        stage.report()
+                .note("the catalog changes: an instance fails, one is deregistered, one is new, and a node moves");
     }
 
     /// Registers a name that no cache has. Returns it once each server has it, since followers answer stale reads.

@@ -67,22 +67,22 @@ public final class HistoryDrill {
     /// The shipped service of a role. The stage's agents of that role get its variables.
     private ServiceTemplate useTemplate(Role role) {
         ServiceTemplate template = ServiceTemplate.of(stage.cluster().launcher(), role);
-        stage.setForRole(role, template.environment());
+        stage.starter().setForRole(role, template.environment());
         return template;
     }
 
     public void play() {
-        stage.figure("seed", stage.seed());
-        stage.figure("restores", plan.restoreMode());
-        stage.figure("steps", plan);
-        stage.note("seed " + stage.seed() + ", restores on " + plan.restoreMode() + ": " + plan);
+        stage.report().figure("seed", stage.seed());
+        stage.report().figure("restores", plan.restoreMode());
+        stage.report().figure("steps", plan);
+        stage.report().note("seed " + stage.seed() + ", restores on " + plan.restoreMode() + ": " + plan);
         configure();
         try (servers;
                 clients) {
             form();
             playOnFormedCluster();
         } finally {
-            stage.figure("steps of a person", stepsOfPerson);
+            stage.report().figure("steps of a person", stepsOfPerson);
         }
         if (!failures.isEmpty()) {
             throw new AssertionError(String.join("\n  ", failures));
@@ -91,10 +91,10 @@ public final class HistoryDrill {
 
     private void configure() {
         Map<String, String> secrets = ClusterSecrets.all(stage.cluster());
-        secrets.forEach(stage::set);
+        secrets.forEach(stage.starter()::set);
         stage.cluster().useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
-        stage.set("CONSUL_QUORUM_RECOVERY", "auto");
-        stage.set("CONSUL_QUORUM_RECOVERY_MAX_LOSS", LIMIT_OF_LOSS.toSeconds() + "s");
+        stage.starter().set("CONSUL_QUORUM_RECOVERY", "auto");
+        stage.starter().set("CONSUL_QUORUM_RECOVERY_MAX_LOSS", LIMIT_OF_LOSS.toSeconds() + "s");
         restore.configure();
     }
 
@@ -103,7 +103,7 @@ public final class HistoryDrill {
         stage.form(HistoryPlan.SERVERS);
         stage.servers().forEach(servers::adopt);
         for (int i = 0; i < HistoryPlan.CLIENTS; i++) {
-            clientAgents.add(clients.adopt(stage.launchSecureClientByTag()));
+            clientAgents.add(clients.adopt(stage.instances().launchSecureClientByTag()));
         }
         stage.writes().sendThrough(clientAgents);
     }
@@ -125,11 +125,13 @@ public final class HistoryDrill {
             check(watch::judge);
             check(() -> Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again"));
             stage.endWrites();
-            check(stage::awaitSameData);
+            check(stage.await()::sameData);
             check(() -> new LossOracle(stage, LIMIT_OF_LOSS, restore.allowedLoss()).judge(calm));
         }
-        stage.figure(
-                "tasks replaced", servers.replaced().size() + clients.replaced().size());
+        stage.report()
+                .figure(
+                        "tasks replaced",
+                        servers.replaced().size() + clients.replaced().size());
     }
 
     /// Keeps a failure for the end, so that it doesn't hide those of the later checks.
@@ -142,14 +144,14 @@ public final class HistoryDrill {
     }
 
     private void take(Step step, HistoryFaults faults) {
-        stage.note("step: " + step);
+        stage.report().note("step: " + step);
         switch (step.event()) {
             case ServerFault fault -> faults.strike(fault, step.place());
             case ClientFault fault -> faults.strike(fault, step.place());
             case TotalLoss phase -> enter(phase, faults);
         }
         if (step.pause().isPositive()) {
-            stage.letPass(step.pause());
+            stage.faults().letPass(step.pause());
         }
     }
 
@@ -166,7 +168,7 @@ public final class HistoryDrill {
             case NEW_LEADER -> {
                 faults.end();
                 stage.until("a leader of the new servers", () -> Stage.knowLeader(stage.servers()));
-                stage.note("the new servers have a leader");
+                stage.report().note("the new servers have a leader");
             }
             case RESTORE -> {
                 faults.end();
@@ -179,7 +181,7 @@ public final class HistoryDrill {
     private void mend(HistoryFaults hands) {
         for (int look = 0; look < LOOKS; look++) {
             if (becomesOneCluster()) {
-                stage.note("one cluster of 3 ready voters");
+                stage.report().note("one cluster of 3 ready voters");
                 return;
             }
             followAdvice(hands);
@@ -206,7 +208,7 @@ public final class HistoryDrill {
         Optional<String> leader = agents.getFirst().leader();
         return leader.isPresent()
                 && agents.stream().allMatch(server -> server.leader().equals(leader))
-                && stage.areVoters(agents.getFirst(), 3);
+                && stage.instances().areVoters(agents.getFirst(), 3);
     }
 
     /// Takes the first step that a launcher names.
@@ -216,7 +218,7 @@ public final class HistoryDrill {
             if (WAITS_FOR_PERSON.matcher(advice.stdout()).find()) {
                 stepsOfPerson.add("applies a plan");
                 Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
-                stage.note("a person applies the plan on " + server + ", with exit code " + said.exitCode());
+                stage.report().note("a person applies the plan on " + server + ", with exit code " + said.exitCode());
                 return;
             }
             Matcher outdated = OUTDATED.matcher(advice.stdout() + advice.stderr());

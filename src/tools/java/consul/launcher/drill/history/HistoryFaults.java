@@ -34,7 +34,7 @@ final class HistoryFaults {
         this.servers = servers;
         this.clients = clients;
         this.clientAgents = List.copyOf(clientAgents);
-        this.network = stage.network();
+        this.network = stage.faults().network();
         this.places =
                 new ArrayList<>(stage.servers().stream().map(LocalAgent::spec).toList());
     }
@@ -43,16 +43,16 @@ final class HistoryFaults {
         LocalAgent server = stage.cluster().agent(places.get(place).id());
         String address = server.spec().address();
         switch (fault) {
-            case TERMINATE -> replace(place, () -> stage.lose(current(server), "terminate"));
-            case HANG -> replace(place, () -> stage.terminateSlowly(current(server), HANG_SECONDS));
+            case TERMINATE -> replace(place, () -> stage.faults().lose(current(server), "terminate"));
+            case HANG -> replace(place, () -> stage.faults().terminateSlowly(current(server), HANG_SECONDS));
             case STOP -> stop(server.spec());
-            case CUT_OFF -> lasting(stage.cutOff(server));
+            case CUT_OFF -> lasting(stage.faults().cutOff(server));
             case CUT_INBOUND -> lasting(network.cut(network.everyone(), address, Traffic.values()));
             case CUT_OUTBOUND -> lasting(network.cut(address, network.everyone(), Traffic.values()));
-            case CUT_GOSSIP -> lasting(stage.cutOff(server, Traffic.GOSSIP));
-            case CUT_RPC_AND_API -> lasting(stage.cutOff(server, Traffic.RPC, Traffic.API));
+            case CUT_GOSSIP -> lasting(stage.faults().cutOff(server, Traffic.GOSSIP));
+            case CUT_RPC_AND_API -> lasting(stage.faults().cutOff(server, Traffic.RPC, Traffic.API));
             case CUT_PAIR -> lasting(network.cutBetween(address, addressAfter(place), Traffic.values()));
-            case FULL_DISK -> lasting(on -> stage.fillDisk(server, on));
+            case FULL_DISK -> lasting(on -> stage.faults().fillDisk(server, on));
             case KILL_TASK -> server.kill();
             case KILL_OPERATOR -> server.jvm("operate").ifPresent(ProcessHandle::destroyForcibly);
             case EC2_DOWN -> breakEc2("status=503");
@@ -77,33 +77,33 @@ final class HistoryFaults {
     private void restart(LocalAgent client) {
         clients.forget(client.spec());
         current(client).stop(clients.template().stopTimeout());
-        clients.adopt(stage.restart(current(client)));
+        clients.adopt(stage.instances().restart(current(client)));
     }
 
     /// Terminates all servers. Their places stay empty until [#replaceAll].
     void terminateAll() {
         places.forEach(this::release);
         for (LocalAgent.Spec instance : places) {
-            stage.lose(stage.cluster().agent(instance.id()), "terminate");
+            stage.faults().lose(stage.cluster().agent(instance.id()), "terminate");
         }
     }
 
     void replaceAll() {
-        places.replaceAll(_ -> servers.adopt(stage.launch()).spec());
+        places.replaceAll(_ -> servers.adopt(stage.instances().launch()).spec());
     }
 
     /// Has the group replace an instance.
     void terminate(String id) {
         LocalAgent server = stage.cluster().agent(id);
-        replace(places.indexOf(server.spec()), () -> stage.lose(current(server), "terminate"));
+        replace(places.indexOf(server.spec()), () -> stage.faults().lose(current(server), "terminate"));
     }
 
     void end() {
-        stage.note("all faults end");
+        stage.report().note("all faults end");
         remedies.forEach(Runnable::run);
         remedies.clear();
         for (LocalAgent.Spec instance : stopped) {
-            servers.adopt(stage.restart(stage.cluster().agent(instance.id())));
+            servers.adopt(stage.instances().restart(stage.cluster().agent(instance.id())));
         }
         stopped.clear();
     }
@@ -116,7 +116,7 @@ final class HistoryFaults {
     private void replace(int place, Runnable loss) {
         release(places.get(place));
         loss.run();
-        places.set(place, servers.adopt(stage.launch()).spec());
+        places.set(place, servers.adopt(stage.instances().launch()).spec());
     }
 
     /// Makes sure that nothing starts a task on this instance again.
@@ -129,7 +129,7 @@ final class HistoryFaults {
     private void stop(LocalAgent.Spec instance) {
         if (stopped.add(instance)) {
             servers.forget(instance);
-            stage.lose(stage.cluster().agent(instance.id()), "stop");
+            stage.faults().lose(stage.cluster().agent(instance.id()), "stop");
         }
     }
 

@@ -35,13 +35,13 @@ final class HistoryRestore {
     }
 
     void configure() {
-        stage.set("CONSUL_SNAPSHOT_URL", "file://" + store);
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "20s");
-        stage.set("CONSUL_SNAPSHOT_RESTORE", mode);
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "20s");
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", mode);
     }
 
     void saveSnapshot() {
-        stage.cluster().ask(stage.leader(), "snapshot", "save").exits(0);
+        stage.cluster().ask(stage.instances().leader(), "snapshot", "save").exits(0);
     }
 
     /// To be called when the last server has ended. The writes since the newest snapshot may be lost.
@@ -67,12 +67,13 @@ final class HistoryRestore {
     /// Returns when the snapshot is restored: by the leader's operator on `auto`, otherwise by a person.
     void complete() {
         if (mode.equals("auto")) {
-            stage.awaitAnyLog("launcher: restored ");
+            stage.await().anyLog("launcher: restored ");
             return;
         }
-        stage.awaitAnyLog(ADVICE);
-        Running.Finished said = stage.cluster().ask(stage.leader(), "snapshot", "restore", "--yes", "latest");
+        stage.await().anyLog(ADVICE);
+        Running.Finished said =
+                stage.cluster().ask(stage.instances().leader(), "snapshot", "restore", "--yes", "latest");
         Stage.require(said.exitCode() == 0, "snapshot restore succeeds: " + said);
-        stage.note("a person has restored the newest snapshot");
+        stage.report().note("a person has restored the newest snapshot");
     }
 }

@@ -36,10 +36,11 @@ record LossOracle(Stage stage, Duration limit, Optional<Window> ofRestore) {
             Instant now = Instant.now();
             windows.add(new Window(Duration.between(calm.minusSeconds(5), now), now));
         }
-        stage.figure("plans applied", stage.applied());
-        stage.figure(
-                "stated loss",
-                audit.contains(NO_BOUND) ? "unknown" : longest(windows).toSeconds() + " s");
+        stage.report().figure("plans applied", stage.applied());
+        stage.report()
+                .figure(
+                        "stated loss",
+                        audit.contains(NO_BOUND) ? "unknown" : longest(windows).toSeconds() + " s");
 
         List<Instant> unstated = stage.lostWrites().stream()
                 .filter(write -> windows.stream().noneMatch(window -> window.has(write)))

@@ -1,6 +1,7 @@
 package consul.launcher.drill.load;
 
 import consul.launcher.drill.load.Caller.Route;
+import consul.launcher.drill.load.KnownService.Verdict;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Queue;
@@ -9,17 +10,6 @@ import java.util.stream.Collectors;
 
 /// The counts of what one cluster has answered in one phase of `ScriptComparison`. Any thread may add to them.
 public final class Answers {
-
-    public enum Verdict {
-        /// Exactly the service's instances.
-        WHOLE,
-        /// Only some of them.
-        SHORT,
-        /// None of them: NXDOMAIN, or an empty list.
-        EMPTY,
-        /// An error, a foreign address, or no answer within 2 s.
-        FAILED
-    }
 
     private record Answer(Route route, Verdict verdict) {}
 

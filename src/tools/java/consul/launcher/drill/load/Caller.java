@@ -1,7 +1,7 @@
 package consul.launcher.drill.load;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import consul.launcher.drill.load.Answers.Verdict;
+import consul.launcher.drill.load.KnownService.Verdict;
 import consul.launcher.testkit.Dns;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Resolver;

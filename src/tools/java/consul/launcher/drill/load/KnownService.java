@@ -1,6 +1,5 @@
 package consul.launcher.drill.load;
 
-import consul.launcher.drill.load.Answers.Verdict;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import java.util.List;
@@ -13,6 +12,17 @@ import java.util.stream.IntStream;
 public record KnownService(String name, List<String> addresses) {
 
     public static final List<KnownService> ALL = List.of(ofSize(1), ofSize(10), ofSize(80));
+
+    public enum Verdict {
+        /// Exactly the service's instances.
+        WHOLE,
+        /// Only some of them.
+        SHORT,
+        /// None of them: NXDOMAIN, or an empty list.
+        EMPTY,
+        /// An error, a foreign address, or no answer within 2 s.
+        FAILED
+    }
 
     static KnownService ofSize(int size) {
         List<String> addresses = IntStream.rangeClosed(1, size)

@@ -42,11 +42,11 @@ public final class AlarmDrill {
 
     public void play(Scenario scenario) {
         Map<String, String> secrets = ClusterSecrets.all(cluster);
-        secrets.forEach(stage::set);
+        secrets.forEach(stage.starter()::set);
         cluster.useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
-        stage.set("CONSUL_STATUS_LOG", Alarm.MARK);
-        stage.set("CONSUL_QUORUM_RECOVERY", "advise");
-        stage.set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
+        stage.starter().set("CONSUL_STATUS_LOG", Alarm.MARK);
+        stage.starter().set("CONSUL_QUORUM_RECOVERY", "advise");
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
         switch (scenario) {
             case ALARMS_OUTAGE -> outage();
             case ALARMS_LOSS -> lossOfAll();
@@ -67,18 +67,18 @@ public final class AlarmDrill {
     private void formWithWrites() {
         stage.form(3);
         // Otherwise the leaderless start of the cluster would count towards an alarm.
-        stage.awaitAnyLog("\"leader\":1");
+        stage.await().anyLog("\"leader\":1");
         awaitNextMinute();
         showStatus(stage.servers().getFirst());
     }
 
     private void outage() {
-        stage.configure("\"log_json\": true");
+        stage.starter().configure("\"log_json\": true");
         form();
         LocalAgent survivor = stage.servers().getFirst();
         Instant lost = new LossDrill(stage).loseOthers(survivor);
         await("no-leader");
-        stage.figure("alarm after the loss", Duration.between(lost, Instant.now()), LONGEST_UNNOTICED_OUTAGE);
+        stage.report().figure("alarm after the loss", Duration.between(lost, Instant.now()), LONGEST_UNNOTICED_OUTAGE);
         await("no-leader", "waiting");
         Stage.require(showStatus(survivor) == 2, "the status is critical");
         cluster.ask(survivor, "recovery", "plan").exits(0);
@@ -88,11 +88,11 @@ public final class AlarmDrill {
 
     private void lossOfAll() {
         form();
-        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        stage.servers().forEach(server -> stage.faults().lose(server, "terminate"));
         await("silence");
-        LocalAgent server = stage.launch();
-        stage.launch();
-        stage.launch();
+        LocalAgent server = stage.instances().launch();
+        stage.instances().launch();
+        stage.instances().launch();
         await("waiting", "old-snapshot");
         Stage.require(showStatus(server) == 2, "the status is critical");
         cluster.ask(server, "snapshot", "inspect", "latest").exits(0);
@@ -102,31 +102,31 @@ public final class AlarmDrill {
 
     private void missingServer() {
         form();
-        stage.lose(stage.follower(), "terminate");
+        stage.faults().lose(stage.instances().follower(), "terminate");
         await("no-tolerance");
         Stage.require(showStatus(stage.servers().getFirst()) == 1, "the status is a warning");
-        stage.launch();
+        stage.instances().launch();
         awaitCalm();
     }
 
     private void certificate() {
-        ClusterSecrets.certificates(cluster, 10).forEach(stage::set);
+        ClusterSecrets.certificates(cluster, 10).forEach(stage.starter()::set);
         form();
         await("certificate");
-        ClusterSecrets.certificates(cluster).forEach(stage::set);
+        ClusterSecrets.certificates(cluster).forEach(stage.starter()::set);
         List<LocalAgent> old = stage.servers();
         old.forEach(LocalAgent::kill);
-        old.forEach(stage::restart);
+        old.forEach(stage.instances()::restart);
         awaitCalm();
     }
 
     private void fullDisk() {
         form();
-        LocalAgent stopped = stage.follower();
+        LocalAgent stopped = stage.instances().follower();
         stopped.stop();
         try (SmallDisk disk = new SmallDisk(cluster, stopped)) {
-            LocalAgent server = stage.restart(stopped);
-            stage.awaitVoters(server, 3);
+            LocalAgent server = stage.instances().restart(stopped);
+            stage.await().voters(server, 3);
             disk.fill(40L << 20);
             await("disk");
             Stage.require(showStatus(server) == 1, "the status is a warning");
@@ -154,7 +154,7 @@ public final class AlarmDrill {
     private void requireCalmDuring(Runnable change) {
         Instant began = Instant.now();
         change.run();
-        stage.letPass(Duration.ofMinutes(2));
+        stage.faults().letPass(Duration.ofMinutes(2));
         for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(30)) {
             Stage.require(raisedAt(at).isEmpty(), "no alarm at " + at + ": " + raisedAt(at));
         }
@@ -163,7 +163,9 @@ public final class AlarmDrill {
     private int showStatus(LocalAgent server) {
         Instant asked = Instant.now();
         Running.Finished status = cluster.ask(server, "status");
-        stage.note("status, after " + Duration.between(asked, Instant.now()).toMillis() + " ms:\n" + status.stdout());
+        stage.report()
+                .note("status, after " + Duration.between(asked, Instant.now()).toMillis() + " ms:\n"
+                        + status.stdout());
         return status.exitCode();
     }
 
@@ -182,7 +184,7 @@ public final class AlarmDrill {
             Stage.require(Instant.now().isBefore(end), what + ", but " + raisedAt(Instant.now()));
             awaitNextMinute();
         }
-        stage.note("alarms: " + raisedAt(Instant.now()));
+        stage.report().note("alarms: " + raisedAt(Instant.now()));
     }
 
     private void awaitNextMinute() {

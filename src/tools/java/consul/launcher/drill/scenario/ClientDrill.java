@@ -33,15 +33,17 @@ public record ClientDrill(Stage stage) {
                 new TreeMap<>(ServiceTemplate.of(stage.cluster().launcher(), LocalAgent.Role.CLIENT)
                         .environment());
         variables.computeIfPresent(RECONNECT_TIMEOUT, (_, _) -> "20s");
-        stage.setForRole(LocalAgent.Role.CLIENT, variables);
+        stage.starter().setForRole(LocalAgent.Role.CLIENT, variables);
         stage.form(3);
         stage.endWrites();
-        LocalAgent client = stage.launchClient();
-        try (Application application = new Application(client, stage.network().gateway())) {
+        LocalAgent client = stage.instances().launchClient();
+        try (Application application =
+                new Application(client, stage.faults().network().gateway())) {
             awaitListed(application);
             replaceTask(application);
             if (stage.cluster().consul().version().startsWith("Consul v1.8.")) {
-                stage.figure("a vanished client", "stays, since this Consul lacks advertise_reconnect_timeout");
+                stage.report()
+                        .figure("a vanished client", "stays, since this Consul lacks advertise_reconnect_timeout");
             } else {
                 cutOffAndLose(application);
             }
@@ -54,8 +56,8 @@ public record ClientDrill(Stage stage) {
             absences.add(absenceDuringReplacement(application));
         }
         Duration sum = absences.stream().reduce(Duration.ZERO, Duration::plus);
-        stage.figure("out of discovery, mean of " + REPLACEMENTS, sum.dividedBy(REPLACEMENTS));
-        stage.figure("longest", Collections.max(absences), LONGEST_ABSENCE.plus(BETWEEN_TASKS));
+        stage.report().figure("out of discovery, mean of " + REPLACEMENTS, sum.dividedBy(REPLACEMENTS));
+        stage.report().figure("longest", Collections.max(absences), LONGEST_ABSENCE.plus(BETWEEN_TASKS));
     }
 
     private Duration absenceDuringReplacement(Application application) {
@@ -63,7 +65,7 @@ public record ClientDrill(Stage stage) {
             LocalAgent old = current(application);
             old.stop();
             LockSupport.parkNanos(BETWEEN_TASKS.toNanos());
-            LocalAgent again = stage.restart(old);
+            LocalAgent again = stage.instances().restart(old);
             stage.until(
                     "its check to pass",
                     () -> again.get("/v1/agent/health/service/name/" + application.steady())
@@ -84,18 +86,18 @@ public record ClientDrill(Stage stage) {
 
     private void cutOffAndLose(Application application) {
         LocalAgent client = current(application);
-        Cut cut = stage.cutOff(client);
+        Cut cut = stage.faults().cutOff(client);
         awaitForgotten(client);
         cut.heal();
         Instant connected = Instant.now();
         awaitListed(application);
         awaitMembership(client);
-        stage.figure("a forgotten client is back after", connected, Instant.now());
+        stage.report().figure("a forgotten client is back after", connected, Instant.now());
 
-        stage.lose(client, "terminate");
+        stage.faults().lose(client, "terminate");
         Instant lost = Instant.now();
         awaitForgotten(client);
-        stage.figure("a vanished client is forgotten after", lost, Instant.now());
+        stage.report().figure("a vanished client is forgotten after", lost, Instant.now());
     }
 
     /// A client can register its services before gossip has it back. Consul only forgets a node that has `serfHealth`.

@@ -40,34 +40,37 @@ public record FailoverDrill(Stage stage) {
     private static final Duration LONGEST_MEDIAN = Duration.ofSeconds(5);
 
     public void play(int multiplier) {
-        stage.useRaftMultiplier(multiplier);
+        stage.starter().useRaftMultiplier(multiplier);
         stage.form(3);
-        LocalAgent client = stage.launchClient();
-        stage.awaitLeader(client);
+        LocalAgent client = stage.instances().launchClient();
+        stage.await().leader(client);
 
         long term = term();
         writeOnBusyProcessors(client);
-        stage.figure("elections under load", term() - term);
+        stage.report().figure("elections under load", term() - term);
 
         List<Duration> atServer = new ArrayList<>();
         List<Duration> atClient = new ArrayList<>();
         for (int i = 0; i < FAILOVERS; i++) {
             awaitHealthyCluster(client);
-            LocalAgent follower = stage.follower();
-            Cut cut = stage.cutOff(stage.leader());
+            LocalAgent follower = stage.instances().follower();
+            Cut cut = stage.faults().cutOff(stage.instances().leader());
             CompletableFuture<Duration> throughServer = timeToWrite(follower);
             CompletableFuture<Duration> throughClient = timeToWrite(client);
             atServer.add(throughServer.join());
             atClient.add(throughClient.join());
-            stage.note("writes go on after %d ms, at the client after %d ms"
-                    .formatted(atServer.getLast().toMillis(), atClient.getLast().toMillis()));
+            stage.report()
+                    .note("writes go on after %d ms, at the client after %d ms"
+                            .formatted(
+                                    atServer.getLast().toMillis(),
+                                    atClient.getLast().toMillis()));
             cut.heal();
         }
-        stage.figure("no write at a server", Spread.of(atServer));
-        stage.figure("no write at a client", Spread.of(atClient));
+        stage.report().figure("no write at a server", Spread.of(atServer));
+        stage.report().figure("no write at a client", Spread.of(atClient));
         if (isOfTemplates(multiplier)) {
-            stage.figure("median at a server", Spread.of(atServer).median(), LONGEST_MEDIAN);
-            stage.figure("median at a client", Spread.of(atClient).median(), LONGEST_MEDIAN);
+            stage.report().figure("median at a server", Spread.of(atServer).median(), LONGEST_MEDIAN);
+            stage.report().figure("median at a client", Spread.of(atClient).median(), LONGEST_MEDIAN);
         }
         Stage.require(stage.lost() == 0, "no write is lost");
     }
@@ -85,7 +88,7 @@ public record FailoverDrill(Stage stage) {
     }
 
     private void writeOnBusyProcessors(LocalAgent client) {
-        stage.note("full load for " + LOAD_TIME.toSeconds() + " s");
+        stage.report().note("full load for " + LOAD_TIME.toSeconds() + " s");
         Instant end = Instant.now().plus(LOAD_TIME);
         AtomicLong written = new AtomicLong();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -97,8 +100,8 @@ public record FailoverDrill(Stage stage) {
             }
         }
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-        stage.figure("load average", String.format(Locale.ROOT, "%.0f", load));
-        stage.figure("writes a second", written.get() / LOAD_TIME.toSeconds());
+        stage.report().figure("load average", String.format(Locale.ROOT, "%.0f", load));
+        stage.report().figure("writes a second", written.get() / LOAD_TIME.toSeconds());
     }
 
     private static void repeatUntil(Instant end, Runnable work) {
@@ -114,7 +117,7 @@ public record FailoverDrill(Stage stage) {
 
     private void awaitHealthyCluster(LocalAgent client) {
         stage.cluster().awaitFormed();
-        stage.awaitVoters(stage.servers().getFirst(), 3);
+        stage.await().voters(stage.servers().getFirst(), 3);
         // Autopilot answers with status 429 while a server is behind or out of contact.
         stage.until(
                 "healthy servers",

@@ -28,17 +28,21 @@ public record FirstLeaderDrill(Stage stage) {
                 other.add(measure(stage.otherLauncher().get(), "other-" + round));
             }
         }
-        stage.figure("first leader", Spread.of(own));
+        stage.report().figure("first leader", Spread.of(own));
         if (!other.isEmpty()) {
-            stage.figure("with the other revision", Spread.of(other));
-            stage.figure(
-                    "later by", Spread.of(own).median().minus(Spread.of(other).median()), LONGEST_DELAY);
+            stage.report().figure("with the other revision", Spread.of(other));
+            stage.report()
+                    .figure(
+                            "later by",
+                            Spread.of(own).median().minus(Spread.of(other).median()),
+                            LONGEST_DELAY);
         }
     }
 
     private Duration measure(Path launcher, String name) {
-        List<String> addresses =
-                IntStream.rangeClosed(11, 13).mapToObj(stage::address).toList();
+        List<String> addresses = IntStream.rangeClosed(11, 13)
+                .mapToObj(stage.instances()::address)
+                .toList();
         Path directory = stage.cluster().share(name);
         try (LocalCluster cluster = new LocalCluster(launcher, stage.cluster().consul(), directory, addresses)) {
             List<LocalAgent.Spec> instances = addresses.stream()
@@ -52,14 +56,14 @@ public record FirstLeaderDrill(Stage stage) {
             stage.until("a leader", () -> Stage.knowLeader(cluster.agents()));
             Duration time = Duration.between(began, Instant.now());
 
-            stage.note(name + ": a leader after " + time.toMillis() + " ms");
+            stage.report().note(name + ": a leader after " + time.toMillis() + " ms");
             cluster.agents().forEach(LocalAgent::kill);
             return time;
         }
     }
 
     private void start(LocalCluster cluster, LocalAgent.Spec instance, List<String> addresses) {
-        Map<String, String> variables = cluster.variables(stage.performance(), addresses);
+        Map<String, String> variables = cluster.variables(stage.starter().performance(), addresses);
         variables.put("CONSUL_HTTP_ADDR", instance.address() + ":8500");
         variables.put("CONSUL_QUORUM_RECOVERY", "auto");
         cluster.start(instance, variables);

@@ -33,48 +33,49 @@ public final class Ipv6Drill {
         configure();
         form();
         joinClient();
-        stage.awaitAnyLog("saved snapshot ");
+        stage.await().anyLog("saved snapshot ");
         LocalAgent survivor = stage.servers().getFirst();
         new LossDrill(stage).majority();
-        awaitSnapshotBy(stage.leader());
+        awaitSnapshotBy(stage.instances().leader());
         terminateByHook(survivor);
     }
 
     private void configure() {
         stage.cluster().usePrefix(new Ipv6Aws(stage.cluster().share("")).enter());
-        Ipv6Aws.ENDPOINT_VARIABLES.forEach(name -> stage.set(name, ""));
-        NOT_GIVEN.forEach(name -> stage.set(name, ""));
-        stage.set("CONSUL_LOCAL_CONFIG", "{" + stage.performance().replaceFirst(", $", "") + "}");
-        stage.set("CONSUL_SNAPSHOT_URL", "s3://" + Ipv6Aws.BUCKET);
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        Ipv6Aws.ENDPOINT_VARIABLES.forEach(name -> stage.starter().set(name, ""));
+        NOT_GIVEN.forEach(name -> stage.starter().set(name, ""));
+        stage.starter()
+                .set("CONSUL_LOCAL_CONFIG", "{" + stage.starter().performance().replaceFirst(", $", "") + "}");
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "s3://" + Ipv6Aws.BUCKET);
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
     }
 
     private void form() {
         Instant launched = Instant.now();
         for (int i = 0; i < 3; i++) {
-            stage.launch();
+            stage.instances().launch();
         }
         stage.cluster().awaitFormed();
-        stage.figure("first leader", Duration.between(launched, Instant.now()), FIRST_LEADER);
+        stage.report().figure("first leader", Duration.between(launched, Instant.now()), FIRST_LEADER);
         for (LocalAgent server : stage.servers()) {
-            stage.awaitLog(server, "launch hook launch completed");
+            stage.await().log(server, "launch hook launch completed");
             stage.until("the ledger of " + server, () -> stage.isPreparedForRecovery(server));
         }
     }
 
     /// In exec mode no launcher stays to join the client, so it depends on what Consul is started with.
     private void joinClient() {
-        stage.set("CONSUL_LAUNCHER_MODE", "exec");
-        LocalAgent client = stage.launchClient();
-        stage.set("CONSUL_LAUNCHER_MODE", "supervise");
-        stage.leader().awaitStatus(client.spec().id(), "alive");
-        stage.note(client + " has joined in exec mode");
+        stage.starter().set("CONSUL_LAUNCHER_MODE", "exec");
+        LocalAgent client = stage.instances().launchClient();
+        stage.starter().set("CONSUL_LAUNCHER_MODE", "supervise");
+        stage.instances().leader().awaitStatus(client.spec().id(), "alive");
+        stage.report().note(client + " has joined in exec mode");
     }
 
     private void awaitSnapshotBy(LocalAgent leader) {
         long earlier = uploads(leader);
         stage.until("a new snapshot of " + leader + " in S3", () -> uploads(leader) > earlier);
-        stage.note(leader + " has saved a snapshot of the recovered cluster");
+        stage.report().note(leader + " has saved a snapshot of the recovered cluster");
     }
 
     private long uploads(LocalAgent server) {
@@ -86,8 +87,8 @@ public final class Ipv6Drill {
     }
 
     private void terminateByHook(LocalAgent server) {
-        stage.announceTermination(server);
-        stage.awaitLog(server, "termination hook leave completed");
-        stage.awaitVoters(stage.servers().getFirst(), 2);
+        stage.faults().announceTermination(server);
+        stage.await().log(server, "termination hook leave completed");
+        stage.await().voters(stage.servers().getFirst(), 2);
     }
 }

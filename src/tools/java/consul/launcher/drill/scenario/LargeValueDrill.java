@@ -33,16 +33,16 @@ public final class LargeValueDrill {
 
     /// The survivor of each loss is a replacement of the loss before, and has the variables that were set by then.
     public void play() {
-        stage.configure(ACLS);
-        stage.set("CONSUL_HTTP_TOKEN", "drill");
+        stage.starter().configure(ACLS);
+        stage.starter().set("CONSUL_HTTP_TOKEN", "drill");
         stage.form(3);
         createAgentToken();
 
-        stage.set("CONSUL_QUORUM_RECOVERY", "advise");
+        stage.starter().set("CONSUL_QUORUM_RECOVERY", "advise");
         automatically(stage.servers().getLast());
 
-        stage.set("CONSUL_QUORUM_RECOVERY", "auto");
-        stage.set("CONSUL_HTTP_TOKEN", AGENT_TOKEN);
+        stage.starter().set("CONSUL_QUORUM_RECOVERY", "auto");
+        stage.starter().set("CONSUL_HTTP_TOKEN", AGENT_TOKEN);
         byHand(stage.servers().getLast());
 
         withoutSnapshot(stage.servers().getLast());
@@ -61,7 +61,7 @@ public final class LargeValueDrill {
 
     private void byHand(LocalAgent survivor) {
         writeAndLoseOthers(survivor, "by-hand");
-        stage.awaitLog(survivor, "consul-launcher recovery apply ");
+        stage.await().log(survivor, "consul-launcher recovery apply ");
         Running.Finished said = stage.cluster().ask(survivor, "recovery", "apply", "--yes");
         Stage.require(said.exitCode() == 0, "recovery apply on " + survivor + " succeeds: " + said);
         replaceOthers(survivor, "by-hand");
@@ -75,12 +75,12 @@ public final class LargeValueDrill {
                 .toList();
         long appliedBefore = stage.applied();
         writeAndLoseOthers(survivor, "no-snapshot");
-        stage.awaitLog(survivor, "the token needs acl = \"write\"");
-        stage.awaitLog(survivor, DIED);
+        stage.await().log(survivor, "the token needs acl = \"write\"");
+        stage.await().log(survivor, DIED);
         stage.until("Consul with its old voters", () -> survivor.peers().size() == 3);
 
         int saidBefore = survivor.log().lastIndexOf(DIED);
-        LocalAgent again = stage.restart(survivor);
+        LocalAgent again = stage.instances().restart(survivor);
         stage.until("the plan to be refused after the restart", () -> {
             int said = again.log().lastIndexOf(DIED);
             return said >= 0 && said != saidBefore;
@@ -88,8 +88,8 @@ public final class LargeValueDrill {
         Stage.require(stage.applied() == appliedBefore + 1, "the plan was applied once");
 
         for (String deadId : deadIds) {
-            stage.configure(ACLS + ", \"node_id\": \"" + deadId + "\"");
-            stage.launch();
+            stage.starter().configure(ACLS + ", \"node_id\": \"" + deadId + "\"");
+            stage.instances().launch();
         }
         replaceOthers(again, "no-snapshot");
     }
@@ -102,17 +102,17 @@ public final class LargeValueDrill {
         awaitValue(survivor, key);
         for (LocalAgent agent : stage.servers()) {
             if (agent != survivor) {
-                stage.lose(agent, "terminate");
+                stage.faults().lose(agent, "terminate");
             }
         }
     }
 
     private void replaceOthers(LocalAgent survivor, String key) {
-        stage.awaitLeader(survivor);
+        stage.await().leader(survivor);
         while (stage.servers().size() < 3) {
-            stage.launch();
+            stage.instances().launch();
         }
-        stage.awaitVoters(survivor, 3);
+        stage.await().voters(survivor, 3);
         stage.servers().forEach(agent -> awaitValue(agent, key));
     }
 

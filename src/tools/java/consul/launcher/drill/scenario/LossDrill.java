@@ -46,9 +46,9 @@ public record LossDrill(Stage stage) {
     }
 
     private void minority() {
-        stage.lose(stage.servers().getLast(), "terminate");
-        stage.launch();
-        stage.awaitVoters(stage.servers().getFirst(), 3);
+        stage.faults().lose(stage.servers().getLast(), "terminate");
+        stage.instances().launch();
+        stage.await().voters(stage.servers().getFirst(), 3);
         requireUntouched();
     }
 
@@ -59,7 +59,7 @@ public record LossDrill(Stage stage) {
     }
 
     private void leaderSurvives() {
-        LocalAgent survivor = stage.leader();
+        LocalAgent survivor = stage.instances().leader();
         recovered(survivor, loseOthers(survivor));
         Stage.require(stage.applied() == 1, "one plan was applied");
     }
@@ -68,7 +68,7 @@ public record LossDrill(Stage stage) {
         LocalAgent survivor = stage.servers().getFirst();
         Instant lost = loseOthers(survivor);
         survivor.stop();
-        recovered(stage.restart(survivor), lost);
+        recovered(stage.instances().restart(survivor), lost);
         Stage.require(stage.applied() == 1, "one plan was applied");
     }
 
@@ -78,7 +78,7 @@ public record LossDrill(Stage stage) {
         stage.until("the application to begin", () -> Files.exists(stage.launcherFile(survivor, "journal")));
         // First the launcher alone, as the kernel does when memory is short.
         Running.kill(survivor.processes("java"));
-        LocalAgent again = stage.restart(survivor);
+        LocalAgent again = stage.instances().restart(survivor);
         // A plan that Consul hasn't taken in by then is taken back, and the confirmation time begins anew.
         recovered(again, lost, Duration.ofSeconds(30));
         stage.until("the journal to be settled", () -> !Files.exists(stage.launcherFile(again, "journal")));
@@ -87,26 +87,26 @@ public record LossDrill(Stage stage) {
     private void stopped() {
         LocalAgent survivor = stage.servers().getFirst();
         List<LocalAgent> others = stage.servers().subList(1, 3);
-        others.forEach(agent -> stage.lose(agent, "stop"));
-        stage.awaitLog(survivor, "stopped or on its way down and may come back");
-        others.forEach(stage::restart);
-        stage.awaitLeader(survivor);
+        others.forEach(agent -> stage.faults().lose(agent, "stop"));
+        stage.await().log(survivor, "stopped or on its way down and may come back");
+        others.forEach(stage.instances()::restart);
+        stage.await().leader(survivor);
         requireUntouched();
     }
 
     private void apiDown() {
         LocalAgent survivor = stage.servers().getFirst();
         stage.cluster().ec2().command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
-        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitLog(survivor, "EC2 can't be asked which servers are dead: the EC2 API denies");
+        stage.servers().subList(1, 3).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().log(survivor, "EC2 can't be asked which servers are dead: the EC2 API denies");
         stage.cluster().ec2().command("clear", "");
         stage.cluster().ec2().command("fault", "api=ec2,status=503,times=-1");
-        stage.awaitLog(survivor, "can't be reached");
+        stage.await().log(survivor, "can't be reached");
         requireNothingApplied();
         stage.cluster().ec2().command("clear", "");
-        stage.note("the EC2 API answers");
-        stage.launch();
-        stage.launch();
+        stage.report().note("the EC2 API answers");
+        stage.instances().launch();
+        stage.instances().launch();
         // It could not be seen when they died, so the loss may be larger than what is allowed without asking.
         stage.until(
                 "recovery, or a refusal because of the loss",
@@ -115,23 +115,23 @@ public record LossDrill(Stage stage) {
 
     private void copiedDisk() {
         LocalAgent survivor = stage.servers().getFirst();
-        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitNoLeader(survivor);
+        stage.servers().subList(1, 3).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().noLeader(survivor);
         Path copy = stage.cluster().share("copied-disk");
         List<Path> files =
                 List.of(survivor.data().resolve("node-id"), survivor.data().resolve("raft"));
         Command.of("cp", "-a", files, copy).run().exits(0);
-        stage.set("CONSUL_DATA_DIR", copy.toString());
-        stage.launch();
-        stage.awaitLog(survivor, "runs on a copy of the other's disk");
-        stage.letPass(stage.longestRecovery());
+        stage.starter().set("CONSUL_DATA_DIR", copy.toString());
+        stage.instances().launch();
+        stage.await().log(survivor, "runs on a copy of the other's disk");
+        stage.faults().letPass(stage.longestRecovery());
         requireNothingApplied();
     }
 
     private void allReplaced() {
-        stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
-        LocalAgent first = stage.launch();
-        stage.launch();
+        stage.servers().forEach(agent -> stage.faults().lose(agent, "terminate"));
+        LocalAgent first = stage.instances().launch();
+        stage.instances().launch();
         stage.until(
                 "the report that no data is left",
                 () -> stage.cluster().ask(first, "recovery", "status").stdout().contains("nobody holds raft state"));
@@ -142,20 +142,20 @@ public record LossDrill(Stage stage) {
     /// that entry the recovery waits for a person.
     private void newcomer() {
         List<LocalAgent> old = stage.servers();
-        LocalAgent first = stage.launch();
+        LocalAgent first = stage.instances().launch();
         stage.until("the log of " + first + " to name it", first::isInOwnRaftConfiguration);
-        old.forEach(agent -> stage.lose(agent, "terminate"));
+        old.forEach(agent -> stage.faults().lose(agent, "terminate"));
         Instant lost = Instant.now();
-        stage.launch();
-        stage.launch();
+        stage.instances().launch();
+        stage.instances().launch();
         recovered(first, lost);
     }
 
     private void oneByOne() {
         for (int i = 0; i < 3; i++) {
-            stage.lose(stage.servers().getFirst(), "terminate");
-            stage.launch();
-            stage.awaitVoters(stage.servers().getFirst(), 3);
+            stage.faults().lose(stage.servers().getFirst(), "terminate");
+            stage.instances().launch();
+            stage.await().voters(stage.servers().getFirst(), 3);
         }
         requireUntouched();
     }
@@ -164,7 +164,7 @@ public record LossDrill(Stage stage) {
         List<LocalAgent> survivors = stage.servers().subList(0, 2);
         Instant lost = lose(stage.servers().subList(2, 5));
         recovered(survivors.getFirst(), lost);
-        stage.awaitLeader(survivors.getLast());
+        stage.await().leader(survivors.getLast());
         Stage.require(stage.applied() == 1, "one plan was applied");
     }
 
@@ -172,42 +172,42 @@ public record LossDrill(Stage stage) {
         LocalAgent one = stage.servers().get(0);
         LocalAgent other = stage.servers().get(1);
         lose(stage.servers().subList(2, 5));
-        stage.awaitLog(one, "consul-launcher recovery apply ");
-        stage.awaitLog(other, "consul-launcher recovery apply ");
+        stage.await().log(one, "consul-launcher recovery apply ");
+        stage.await().log(other, "consul-launcher recovery apply ");
         String plan = planOf(one);
         Stage.require(plan.equals(planOf(other)), "both have the plan " + plan);
         requireNothingApplied();
         LocalAgent voter = one.log().contains(one.spec().id() + " becomes the only voter") ? one : other;
         Running.Finished said = stage.cluster().ask(voter, "recovery", "apply", plan, "--yes");
         Stage.require(said.exitCode() == 0, "recovery apply on " + voter + " succeeds: " + said);
-        stage.note("recovery apply on " + voter);
-        stage.awaitLeader(one);
-        stage.awaitLeader(other);
-        stage.awaitVoters(voter, 5);
+        stage.report().note("recovery apply on " + voter);
+        stage.await().leader(one);
+        stage.await().leader(other);
+        stage.await().voters(voter, 5);
         stage.lost();
     }
 
     private void clients() {
-        LocalAgent client = stage.launchClient();
-        stage.awaitLeader(client);
-        stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitNoLeader(client);
+        LocalAgent client = stage.instances().launchClient();
+        stage.await().leader(client);
+        stage.servers().forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().noLeader(client);
         Instant lost = Instant.now();
         for (int i = 0; i < 3; i++) {
-            stage.launch();
+            stage.instances().launch();
         }
-        stage.awaitLeader(client);
-        stage.figure("client has servers after the loss", lost, Instant.now());
+        stage.await().leader(client);
+        stage.report().figure("client has servers after the loss", lost, Instant.now());
     }
 
     /// The leader goes on sending its log to that address, until autopilot removes the old raft id. So the server has
     /// raft state, and is nobody's peer.
     private void emptied() {
-        LocalAgent follower = stage.follower();
+        LocalAgent follower = stage.instances().follower();
         follower.kill();
         Unchecked.delete(follower.data());
-        stage.joinByLauncherOnly();
-        LocalAgent again = stage.restart(follower);
+        stage.instances().joinByLauncherOnly();
+        LocalAgent again = stage.instances().restart(follower);
         awaitVote(again);
 
         // There the others' gossip may have found it first. After a removal nobody looks for it.
@@ -217,7 +217,7 @@ public record LossDrill(Stage stage) {
         other.put("/v1/agent/force-leave/" + again.spec().id(), "");
         other.awaitPeers(2);
         Unchecked.delete(again.data().resolve("serf"));
-        awaitVote(stage.restart(again));
+        awaitVote(stage.instances().restart(again));
         Stage.require(!again.log().contains("voters alive"), "no lost quorum is reported");
         requireUntouched();
     }
@@ -226,7 +226,7 @@ public record LossDrill(Stage stage) {
         stage.until(
                 server + " to vote",
                 () -> stage.cluster().ask(server, "ready", "--voter").exitCode() == 0);
-        stage.awaitVoters(server, 3);
+        stage.await().voters(server, 3);
     }
 
     /// @return when the last was terminated
@@ -238,9 +238,9 @@ public record LossDrill(Stage stage) {
     ///
     /// @return when the termination of the last began
     private Instant lose(List<LocalAgent> agents) {
-        agents.forEach(agent -> stage.lose(agent, "terminate"));
+        agents.forEach(agent -> stage.faults().lose(agent, "terminate"));
         Instant lost = Instant.now();
-        agents.forEach(_ -> stage.launch());
+        agents.forEach(_ -> stage.instances().launch());
         return lost;
     }
 
@@ -250,15 +250,17 @@ public record LossDrill(Stage stage) {
 
     /// @param more the time that the leader may take longer than usual
     private void recovered(LocalAgent survivor, Instant lost, Duration more) {
-        stage.awaitNoLeader(survivor);
-        stage.awaitLeader(survivor);
+        stage.await().noLeader(survivor);
+        stage.await().leader(survivor);
         Instant leader = Instant.now();
-        stage.figure(
-                "leader after the loss",
-                Duration.between(lost, leader),
-                stage.longestRecovery().plus(more));
-        stage.awaitVoters(survivor, stage.servers().size());
-        stage.figure("all voters after the leader", Duration.between(leader, Instant.now()), Duration.ofSeconds(45));
+        stage.report()
+                .figure(
+                        "leader after the loss",
+                        Duration.between(lost, leader),
+                        stage.longestRecovery().plus(more));
+        stage.await().voters(survivor, stage.servers().size());
+        stage.report()
+                .figure("all voters after the leader", Duration.between(leader, Instant.now()), Duration.ofSeconds(45));
         stage.lost();
         stage.until(
                 "the recovery to be verified",

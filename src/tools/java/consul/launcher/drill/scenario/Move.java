@@ -21,14 +21,14 @@ public record Move(Stage stage) {
 
     public void toLauncher() {
         stage.formByScript();
-        stage.figure("longest time without a write, script to script", new RollingRestart(stage).restartAll());
-        stage.useLauncher();
+        stage.report().figure("longest time without a write, script to script", new RollingRestart(stage).restartAll());
+        stage.starter().useLauncher();
         deployAndWatch();
         stage.until("every launcher to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
     }
 
     void toScript() {
-        stage.useScript(LocalAgent.Spec::id);
+        stage.starter().useScript(LocalAgent.Spec::id);
         deployAndWatch();
     }
 
@@ -38,16 +38,16 @@ public record Move(Stage stage) {
         long cleanedUpBefore = linesWith(CLEAN_UP);
         new RollingRestart(stage).restartAll();
         long removedWhileDown = linesWith(CLEAN_UP) - cleanedUpBefore;
-        stage.note("all servers have moved; watching them for " + WATCH.toSeconds() + " s");
+        stage.report().note("all servers have moved; watching them for " + WATCH.toSeconds() + " s");
         Instant end = Instant.now().plus(WATCH);
         stage.until("the end of the watch", () -> Instant.now().isAfter(end));
 
         long removed = linesWith(REMOVAL) - removedBefore;
-        stage.figure("longest time without a write", stage.writes().longestGap());
-        stage.figure("servers removed", removed);
+        stage.report().figure("longest time without a write", stage.writes().longestGap());
+        stage.report().figure("servers removed", removed);
         Stage.require(removed <= removedWhileDown, "no living server is removed from raft");
         Stage.require(names().equals(names), "the servers are still named " + names);
-        stage.awaitVoters(stage.servers().getFirst(), names.size());
+        stage.await().voters(stage.servers().getFirst(), names.size());
         Stage.require(stage.lost() == 0, "no acknowledged write is lost");
     }
 

@@ -18,9 +18,9 @@ public final class OwnNamesDrill {
 
     public void play() {
         Path store = stage.cluster().share("snapshots");
-        stage.set("CONSUL_SNAPSHOT_URL", "file://" + store);
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "10s");
-        stage.set("CONSUL_SNAPSHOT_RESTORE", "auto");
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "auto");
         recoverQuorum();
         restoreCluster(store);
     }
@@ -30,28 +30,28 @@ public final class OwnNamesDrill {
         // The name of an instance that EC2 has long forgotten, as on a volume that has moved.
         LocalAgent moved = launch("i-0dd00000000000099");
         LocalAgent official = launchWithoutMetadata("host-3");
-        stage.awaitVoters(survivor, 3);
+        stage.await().voters(survivor, 3);
 
-        stage.awaitLog(survivor, "the EC2 instance of host-3 isn't known");
+        stage.await().log(survivor, "the EC2 instance of host-3 isn't known");
         String doctor = stage.cluster().ask(survivor, "doctor").stdout();
         Stage.require(doctor.contains("the EC2 instance of host-3 isn't known"), "doctor names host-3: " + doctor);
 
         name("host-3");
-        LocalAgent adopted = stage.restart(official);
-        stage.awaitLog(survivor, "quorum recovery now covers every server");
-        stage.awaitVoters(survivor, 3);
+        LocalAgent adopted = stage.instances().restart(official);
+        stage.await().log(survivor, "quorum recovery now covers every server");
+        stage.await().voters(survivor, 3);
         stage.until(
                 "a complete log on " + survivor,
                 () -> read(stage.launcherFile(survivor, "ledger")).contains("\ncomplete "));
 
-        stage.lose(moved, "terminate");
-        stage.lose(adopted, "terminate");
+        stage.faults().lose(moved, "terminate");
+        stage.faults().lose(adopted, "terminate");
         Instant lost = Instant.now();
         launch("stack-4");
         launch("stack-5");
-        stage.awaitLog(survivor, "recovered by plan");
-        stage.figure("leader after the loss", lost, Instant.now());
-        stage.awaitVoters(survivor, 3);
+        stage.await().log(survivor, "recovered by plan");
+        stage.report().figure("leader after the loss", lost, Instant.now());
+        stage.await().voters(survivor, 3);
         stage.lost();
         Stage.require(stage.applied() == 1, "one plan was applied");
     }
@@ -63,31 +63,31 @@ public final class OwnNamesDrill {
                     .allMatch(agent -> marker.contains(agent.spec().id()));
         });
         stage.endWrites();
-        stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
+        stage.servers().forEach(agent -> stage.faults().lose(agent, "terminate"));
         LocalAgent first = launch("stack-1");
         launch("stack-2");
         launch("stack-3");
         stage.until(
                 "the data on " + first, () -> first.get("/v1/kv/drill/?keys").isPresent());
-        stage.note("the new cluster has the data of the lost one");
+        stage.report().note("the new cluster has the data of the lost one");
     }
 
     private LocalAgent launch(String name) {
         name(name);
-        return stage.launch();
+        return stage.instances().launch();
     }
 
     /// Starts Consul as the official script does: no node metadata, and no launcher beside it.
     private LocalAgent launchWithoutMetadata(String name) {
-        stage.set("CONSUL_METADATA", "none");
-        stage.set("CONSUL_LAUNCHER_MODE", "exec");
+        stage.starter().set("CONSUL_METADATA", "none");
+        stage.starter().set("CONSUL_LAUNCHER_MODE", "exec");
         LocalAgent agent = launch(name);
-        stage.set("CONSUL_METADATA", "");
-        stage.set("CONSUL_LAUNCHER_MODE", "supervise");
+        stage.starter().set("CONSUL_METADATA", "");
+        stage.starter().set("CONSUL_LAUNCHER_MODE", "supervise");
         return agent;
     }
 
     private void name(String name) {
-        stage.configure("\"node_name\": \"" + name + "\"");
+        stage.starter().configure("\"node_name\": \"" + name + "\"");
     }
 }

@@ -34,53 +34,56 @@ public record PartitionDrill(Stage stage) {
 
     private void partition() {
         LocalAgent survivor = stage.servers().getFirst();
-        List<Cut> cuts =
-                stage.servers().subList(1, 3).stream().map(stage::cutOff).toList();
-        stage.awaitLog(survivor, "a voter's instance is running: this looks like a partition");
+        List<Cut> cuts = stage.servers().subList(1, 3).stream()
+                .map(stage.faults()::cutOff)
+                .toList();
+        stage.await().log(survivor, "a voter's instance is running: this looks like a partition");
         cuts.forEach(Cut::heal);
-        stage.awaitLeader(survivor);
+        stage.await().leader(survivor);
         new LossDrill(stage).requireUntouched();
     }
 
     private void gossipOnly() {
         LocalAgent survivor = stage.servers().getFirst();
         stage.endWrites();
-        stage.awaitSameData();
-        stage.servers().subList(1, 3).forEach(server -> stage.lose(server, "terminate"));
-        Cut cut = stage.cutOff(survivor, Traffic.RPC, Traffic.API);
-        List<LocalAgent> replacements = List.of(stage.launch(), stage.launch());
+        stage.await().sameData();
+        stage.servers().subList(1, 3).forEach(server -> stage.faults().lose(server, "terminate"));
+        Cut cut = stage.faults().cutOff(survivor, Traffic.RPC, Traffic.API);
+        List<LocalAgent> replacements =
+                List.of(stage.instances().launch(), stage.instances().launch());
         replacements.forEach(server -> server.awaitStatus(survivor.spec().id(), "alive"));
 
         stage.requireNoLeader(replacements, BOOTSTRAP_TIME);
 
         cut.heal();
         Instant healed = Instant.now();
-        stage.awaitVoters(survivor, 3);
-        stage.figure("all voters after the cut", healed, Instant.now());
-        stage.awaitSameData();
+        stage.await().voters(survivor, 3);
+        stage.report().figure("all voters after the cut", healed, Instant.now());
+        stage.await().sameData();
         Stage.require(stage.lost() == 0, "no write is lost");
     }
 
     private void cutThenLoss() {
-        LocalAgent away = stage.follower();
-        Cut cut = stage.cutOff(away);
+        LocalAgent away = stage.instances().follower();
+        Cut cut = stage.faults().cutOff(away);
         List<LocalAgent> others =
                 stage.servers().stream().filter(server -> server != away).toList();
         others.forEach(server -> stage.until(
                 "gossip to miss " + away,
                 () -> !server.living().contains(away.spec().id())));
-        stage.letPass(AUTOPILOT_TIME);
-        stage.figure("voters during the cut", others.getFirst().voters().size());
-        stage.lose(others.getLast(), "terminate");
-        stage.awaitNoLeader(others.getFirst());
+        stage.faults().letPass(AUTOPILOT_TIME);
+        stage.report()
+                .figure("voters during the cut", others.getFirst().voters().size());
+        stage.faults().lose(others.getLast(), "terminate");
+        stage.await().noLeader(others.getFirst());
 
         cut.heal();
         Instant healed = Instant.now();
         Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the two servers elect a leader");
-        stage.figure("first write after the cut", Duration.between(healed, Instant.now()), RECONNECTION);
+        stage.report().figure("first write after the cut", Duration.between(healed, Instant.now()), RECONNECTION);
 
-        stage.launch();
-        stage.awaitVoters(away, 3);
+        stage.instances().launch();
+        stage.await().voters(away, 3);
         new LossDrill(stage).requireUntouched();
     }
 }

@@ -39,7 +39,7 @@ public record Replacement(Stage stage) {
                 launched.addAll(launch(next.size()));
                 launched.forEach(this::awaitInService);
             }
-            next.forEach(stage::announceTermination);
+            next.forEach(stage.faults()::announceTermination);
             if (order == Order.BOTH) {
                 launched.addAll(launch(next.size()));
             }
@@ -50,22 +50,23 @@ public record Replacement(Stage stage) {
             launched.forEach(this::awaitInService);
         }
         if (stage.hasHooks()) {
-            stage.awaitVoters(stage.servers().getFirst(), servers);
+            stage.await().voters(stage.servers().getFirst(), servers);
             boolean elects = old.stream().anyMatch(agent -> agent.log().contains("leadership not handed over"));
-            stage.figure(
-                    "longest time without a write",
-                    stage.writes().longestGap(),
-                    elects ? LONGEST_ELECTION : LONGEST_GAP);
+            stage.report()
+                    .figure(
+                            "longest time without a write",
+                            stage.writes().longestGap(),
+                            elects ? LONGEST_ELECTION : LONGEST_GAP);
             Stage.require(stage.lost() == 0, "no acknowledged write is lost");
         } else {
-            stage.figure("quorum", stage.writes().goOn(Duration.ofMinutes(1)) ? "kept" : "lost");
+            stage.report().figure("quorum", stage.writes().goOn(Duration.ofMinutes(1)) ? "kept" : "lost");
         }
     }
 
     private List<LocalAgent> launch(int count) {
         List<LocalAgent> launched = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            launched.add(stage.launch());
+            launched.add(stage.instances().launch());
         }
         return launched;
     }
@@ -75,13 +76,13 @@ public record Replacement(Stage stage) {
                 agent + " to be in service",
                 () -> !stage.cluster().ec2().groupWaitsFor(agent.spec().id())
                         && agent.get("/v1/status/leader").isPresent());
-        stage.note("in service " + agent);
+        stage.report().note("in service " + agent);
     }
 
     private void terminate(LocalAgent agent) {
         stage.until(
                 "the end of the termination hook of " + agent,
                 () -> !stage.cluster().ec2().groupWaitsFor(agent.spec().id()));
-        stage.lose(agent, "terminate");
+        stage.faults().lose(agent, "terminate");
     }
 }

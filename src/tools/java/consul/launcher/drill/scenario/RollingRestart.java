@@ -16,13 +16,13 @@ public record RollingRestart(Stage stage) {
     /// The first deployment stops servers of the official script, the second those of the launcher.
     public void play() {
         stage.formByScript();
-        stage.useLauncher();
-        stage.figure(GAP + ", with the script", restartAll());
+        stage.starter().useLauncher();
+        stage.report().figure(GAP + ", with the script", restartAll());
         Duration gap = restartAll();
         if (stage.servers().getFirst().canTransferLeadership()) {
-            stage.figure(GAP, gap, LONGEST_GAP);
+            stage.report().figure(GAP, gap, LONGEST_GAP);
         } else {
-            stage.figure(GAP, gap);
+            stage.report().figure(GAP, gap);
         }
         Stage.require(stage.lost() == 0, "no acknowledged write is lost");
     }
@@ -32,7 +32,7 @@ public record RollingRestart(Stage stage) {
     /// @return the longest time without a write
     Duration restartAll() {
         List<LocalAgent> servers = stage.servers();
-        servers.forEach(stage::awaitCaughtUp);
+        servers.forEach(stage.await()::caughtUp);
         stage.writes().measure();
         servers.forEach(this::restart);
         return stage.writes().longestGap();
@@ -40,10 +40,12 @@ public record RollingRestart(Stage stage) {
 
     private void restart(LocalAgent server) {
         stage.writes().exclude(server.spec());
-        stage.note("stopping " + server + ", the leader is " + server.leader().orElse("unknown"));
+        stage.report()
+                .note("stopping " + server + ", the leader is "
+                        + server.leader().orElse("unknown"));
         server.stop();
-        LocalAgent again = stage.restart(server);
-        stage.awaitCaughtUp(again);
+        LocalAgent again = stage.instances().restart(server);
+        stage.await().caughtUp(again);
         stage.writes().include(server.spec());
     }
 }

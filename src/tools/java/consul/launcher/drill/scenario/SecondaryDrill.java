@@ -34,7 +34,8 @@ public final class SecondaryDrill implements AutoCloseable {
     public SecondaryDrill(Stage stage) {
         LocalCluster secondary = stage.cluster();
         this.stage = stage;
-        this.primarySpec = LocalAgent.Spec.server("i-0dd00000000000051", stage.address(51));
+        this.primarySpec =
+                LocalAgent.Spec.server("i-0dd00000000000051", stage.instances().address(51));
         this.primaryCluster = new LocalCluster(
                 secondary.launcher(), secondary.consul(), secondary.share("primary"), List.of(primarySpec.address()));
         this.secretsDirectory = secondary.share("secrets");
@@ -46,11 +47,11 @@ public final class SecondaryDrill implements AutoCloseable {
         String acls = aclsOf(primary);
 
         stage.form(3);
-        LocalAgent client = stage.launchClient();
+        LocalAgent client = stage.instances().launchClient();
         write(stage.servers().getFirst());
         checkApplications(client);
 
-        stage.figure("longest time without a write in the deployment", new RollingRestart(stage).restartAll());
+        stage.report().figure("longest time without a write in the deployment", new RollingRestart(stage).restartAll());
         Stage.require(stage.lost() == 0, "the deployment loses no acknowledged write");
 
         new LossDrill(stage).majority();
@@ -61,7 +62,7 @@ public final class SecondaryDrill implements AutoCloseable {
 
         Stage.require(aclsOf(primary).equals(acls), "the primary's policies and tokens are unchanged");
         Stage.require(primary.as(secret(DEFAULT)).get(KEY).isPresent(), "an application in the primary reads its key");
-        stage.note("the primary's ACLs are unchanged, and an application there reads its key");
+        stage.report().note("the primary's ACLs are unchanged, and an application there reads its key");
     }
 
     private LocalAgent startPrimary() {
@@ -78,7 +79,7 @@ public final class SecondaryDrill implements AutoCloseable {
         primaryCluster.useToken(secret(MANAGEMENT));
         LocalAgent primary = primaryCluster.start(primarySpec, variables);
         stage.cluster().launchInstance(primarySpec);
-        stage.awaitLog(primary, "created the token of CONSUL_ACL_AGENT_TOKEN");
+        stage.await().log(primary, "created the token of CONSUL_ACL_AGENT_TOKEN");
         write(primary);
         return primary;
     }
@@ -91,16 +92,16 @@ public final class SecondaryDrill implements AutoCloseable {
                 .before(primaryCluster.consul().binary().resolveSibling(""))
                 .run()
                 .exits(0);
-        secrets.forEach(stage::set);
+        secrets.forEach(stage.starter()::set);
         Map<String, String> ofServers = new TreeMap<>(certificateOf("dc2"));
         ofServers.put("CONSUL_ACL_REPLICATION_TOKEN", read("replication.token").strip());
         ofServers.put("CONSUL_SNAPSHOT_URL", "file://" + stage.cluster().share("snapshots"));
         ofServers.put("CONSUL_SNAPSHOT_RESTORE", "auto");
-        stage.setForRole(LocalAgent.Role.SERVER, ofServers);
-        stage.configure("""
+        stage.starter().setForRole(LocalAgent.Role.SERVER, ofServers);
+        stage.starter().configure("""
                 "datacenter": "dc2", "primary_datacenter": "dc1", "acl": {"enable_token_replication": true}\
                 """);
-        stage.configureServers("\"retry_join_wan\": [\"" + primarySpec.address() + "\"]");
+        stage.starter().configureServers("\"retry_join_wan\": [\"" + primarySpec.address() + "\"]");
         stage.cluster().useToken(secret(MANAGEMENT));
     }
 
@@ -111,17 +112,17 @@ public final class SecondaryDrill implements AutoCloseable {
         awaitProtocol(stage.servers().getFirst(), "http");
         int lostBefore = stage.lost();
         stage.cluster().ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
-        stage.servers().forEach(server -> stage.lose(server, "terminate"));
+        stage.servers().forEach(server -> stage.faults().lose(server, "terminate"));
         Instant lost = Instant.now();
         setProtocol(primary, "grpc");
 
-        stage.launch();
-        stage.launch();
-        LocalAgent server = stage.launch();
-        stage.awaitAnyLog("launcher: restored ");
-        stage.figure("restored after the loss", lost, Instant.now());
+        stage.instances().launch();
+        stage.instances().launch();
+        LocalAgent server = stage.instances().launch();
+        stage.await().anyLog("launcher: restored ");
+        stage.report().figure("restored after the loss", lost, Instant.now());
         if (!server.canTransferLeadership()) {
-            stage.awaitAnyLog("restart this datacenter's servers, one at a time");
+            stage.await().anyLog("restart this datacenter's servers, one at a time");
             new RollingRestart(stage).restartAll();
         }
         awaitProtocol(server, "grpc");
@@ -137,7 +138,7 @@ public final class SecondaryDrill implements AutoCloseable {
         stage.until(
                 "the config entry to be replicated",
                 () -> server.get("/v1/config/service-defaults/db").orElse("").contains(protocol));
-        stage.note("the secondary has the config entry with " + protocol);
+        stage.report().note("the secondary has the config entry with " + protocol);
     }
 
     private void checkApplications(LocalAgent client) {
@@ -147,7 +148,7 @@ public final class SecondaryDrill implements AutoCloseable {
         checks.requestsWithoutTokenAreRefused();
         stage.until(
                 "an application to read its key", () -> client.as("").get(KEY).isPresent());
-        stage.note("an application in the secondary registers and reads its key");
+        stage.report().note("an application in the secondary registers and reads its key");
     }
 
     private void write(LocalAgent server) {

@@ -41,7 +41,8 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     private void startStore() {
-        s3 = Optional.of(S3Server.start(home, stage.listenAddress(stage.address(9)), BUCKET));
+        s3 = Optional.of(
+                S3Server.start(home, stage.listenAddress(stage.instances().address(9)), BUCKET));
     }
 
     @Override
@@ -52,18 +53,19 @@ public final class SnapshotDrill implements AutoCloseable {
     public void play(Scenario scenario) {
         if (scenario == Scenario.RESTORE_ADVISED) {
             stage.cluster().share("s3/buckets/" + BUCKET + "/consul");
-            stage.set("CONSUL_SNAPSHOT_URL", "file://" + store);
+            stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
         } else {
             startStore();
-            s3.orElseThrow().environment().forEach(stage::set);
-            stage.set("CONSUL_SNAPSHOT_URL", "s3://" + BUCKET + "/consul");
+            s3.orElseThrow().environment().forEach(stage.starter()::set);
+            stage.starter().set("CONSUL_SNAPSHOT_URL", "s3://" + BUCKET + "/consul");
         }
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "10s");
-        stage.set("CONSUL_SNAPSHOT_RESTORE", scenario == Scenario.RESTORE_ADVISED ? "advise" : "auto");
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", scenario == Scenario.RESTORE_ADVISED ? "advise" : "auto");
         if (scenario == Scenario.RESTORED_WITH_ACLS) {
-            stage.configure("\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\": {"
-                    + "\"master\": \"drill\", \"agent\": \"drill\", \"default\": \"drill\"}}");
-            stage.set("CONSUL_HTTP_TOKEN", "drill");
+            stage.starter()
+                    .configure("\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\": {"
+                            + "\"master\": \"drill\", \"agent\": \"drill\", \"default\": \"drill\"}}");
+            stage.starter().set("CONSUL_HTTP_TOKEN", "drill");
         }
         stage.writeToReadyServersOnly();
         if (scenario == Scenario.SHARED_STORE) {
@@ -88,10 +90,13 @@ public final class SnapshotDrill implements AutoCloseable {
         stage.until("Consul on " + third, () -> third.get("/v1/status/leader").isPresent());
         Instant runs = Instant.now();
         stage.until("the data", () -> keys(third) >= kept);
-        stage.figure(
-                "data back after the third replacement's Consul runs", Duration.between(runs, Instant.now()), RESTORE);
+        stage.report()
+                .figure(
+                        "data back after the third replacement's Consul runs",
+                        Duration.between(runs, Instant.now()),
+                        RESTORE);
         awaitReady();
-        stage.awaitVoters(third, 3);
+        stage.await().voters(third, 3);
         stage.lost();
     }
 
@@ -99,20 +104,21 @@ public final class SnapshotDrill implements AutoCloseable {
     /// which Consul would count for the bootstrap of the new cluster.
     private void restoredInTurn(int kept) {
         List<LocalAgent> old = stage.servers();
-        old.subList(0, 2).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitNoLeader(old.getLast());
-        LocalAgent first = stage.launch();
+        old.subList(0, 2).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().noLeader(old.getLast());
+        LocalAgent first = stage.instances().launch();
         stage.until(
                 "the new server to see the old one",
                 () -> first.members().stream()
                         .anyMatch(member ->
                                 member.node().equals(old.getLast().spec().id())));
-        stage.lose(old.getLast(), "terminate");
+        stage.faults().lose(old.getLast(), "terminate");
         Instant lost = Instant.now();
-        stage.launch();
-        stage.launch();
+        stage.instances().launch();
+        stage.instances().launch();
         stage.until("the data", () -> keys(first) >= kept);
-        stage.figure("data back after the loss", Duration.between(lost, Instant.now()), RESTORE.multipliedBy(2));
+        stage.report()
+                .figure("data back after the loss", Duration.between(lost, Instant.now()), RESTORE.multipliedBy(2));
         awaitReady();
         stage.lost();
     }
@@ -121,7 +127,7 @@ public final class SnapshotDrill implements AutoCloseable {
         stage.endWrites();
         terminateAll();
         LocalAgent third = replaceAll();
-        LocalAgent leader = stage.awaitAnyLog(COMMAND);
+        LocalAgent leader = stage.await().anyLog(COMMAND);
         Stage.require(keys(third) == 0, "nothing is restored by itself");
         String name = behind(COMMAND, leader.log());
         Running.Finished said = stage.cluster().ask(leader, "snapshot", "restore", "--yes", name);
@@ -134,10 +140,10 @@ public final class SnapshotDrill implements AutoCloseable {
         terminateAll();
         close();
         LocalAgent third = replaceAll();
-        stage.awaitAnyLog("s3://" + BUCKET);
+        stage.await().anyLog("s3://" + BUCKET);
         Stage.require(stage.servers().stream().noneMatch(LocalAgent::isReady), "nobody is ready");
         startStore();
-        stage.note("the store is back");
+        stage.report().note("the store is back");
         stage.until("the data", () -> keys(third) >= kept);
         awaitReady();
         stage.lost();
@@ -149,8 +155,8 @@ public final class SnapshotDrill implements AutoCloseable {
         byte[] whole = io(() -> Files.readAllBytes(snapshots.getLast()));
         io(() -> Files.write(snapshots.getLast(), Arrays.copyOf(whole, whole.length / 2)));
         LocalAgent third = replaceAll();
-        stage.awaitAnyLog("snapshot " + snapshots.getLast().getFileName() + " is left out");
-        stage.awaitAnyLog("restored " + snapshots.get(snapshots.size() - 2).getFileName());
+        stage.await().anyLog("snapshot " + snapshots.getLast().getFileName() + " is left out");
+        stage.await().anyLog("restored " + snapshots.get(snapshots.size() - 2).getFileName());
         stage.until("data", () -> keys(third) > 0);
         awaitReady();
         stage.lost();
@@ -158,24 +164,25 @@ public final class SnapshotDrill implements AutoCloseable {
 
     private void foreign() {
         terminateAll();
-        stage.configure("\"datacenter\": \"dc2\"");
+        stage.starter().configure("\"datacenter\": \"dc2\"");
         LocalAgent third = replaceAll();
-        stage.awaitAnyLog("the store has snapshots of another datacenter, dc1");
+        stage.await().anyLog("the store has snapshots of another datacenter, dc1");
         Stage.require(keys(third) == 0, "nothing is restored");
         Stage.require(stage.servers().stream().noneMatch(LocalAgent::isReady), "nobody is ready");
     }
 
     private void shared() {
         // A snapshot after another cluster's start would block its restore for another reason.
-        stage.set("CONSUL_SNAPSHOT_INTERVAL", "1h");
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "1h");
         stage.form(3);
         stage.until("a snapshot", () -> !snapshots().isEmpty());
-        List<List<LocalAgent>> rivals = List.of(stage.startOthers(), stage.startOthers());
+        List<List<LocalAgent>> rivals =
+                List.of(stage.instances().startOthers(), stage.instances().startOthers());
         // The old instances end only when both new clusters have written their claims.
-        rivals.forEach(rival -> stage.awaitAnyLog(rival, "another cluster may still add to these snapshots"));
+        rivals.forEach(rival -> stage.await().anyLog(rival, "another cluster may still add to these snapshots"));
 
         terminateAll();
-        rivals.forEach(rival -> stage.awaitAnyLog(rival, "another new cluster wants to restore the same snapshots"));
+        rivals.forEach(rival -> stage.await().anyLog(rival, "another new cluster wants to restore the same snapshots"));
         boolean isRestored =
                 stage.cluster().agents().stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
         Stage.require(!isRestored, "nothing is restored");
@@ -188,7 +195,7 @@ public final class SnapshotDrill implements AutoCloseable {
         int before = snapshots().size();
         // One may be on its way already.
         stage.until("two snapshots", () -> snapshots().size() >= before + 2);
-        stage.note("a snapshot has the first " + acknowledged + " writes");
+        stage.report().note("a snapshot has the first " + acknowledged + " writes");
         return acknowledged;
     }
 
@@ -202,18 +209,18 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     private void terminateAll() {
-        stage.servers().forEach(agent -> stage.lose(agent, "terminate"));
+        stage.servers().forEach(agent -> stage.faults().lose(agent, "terminate"));
     }
 
     private LocalAgent replaceAll() {
-        stage.launch();
-        stage.launch();
-        return stage.launch();
+        stage.instances().launch();
+        stage.instances().launch();
+        return stage.instances().launch();
     }
 
     private void awaitReady() {
         stage.until("all servers to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
-        stage.note("all servers are ready");
+        stage.report().note("all servers are ready");
     }
 
     private static int keys(LocalAgent agent) {

@@ -42,25 +42,25 @@ public record UntidyDrill(Stage stage) {
     private void late() {
         LocalAgent survivor = stage.servers().getFirst();
         new LossDrill(stage).loseOthers(survivor);
-        stage.awaitLog(survivor, TOO_LARGE);
+        stage.await().log(survivor, TOO_LARGE);
         acceptLoss(survivor);
     }
 
     private void fullDisk() {
-        LocalAgent survivor = stage.follower();
-        stage.fillDisk(survivor, true);
+        LocalAgent survivor = stage.instances().follower();
+        stage.faults().fillDisk(survivor, true);
         Instant full = Instant.now();
-        stage.letPass(Duration.ofSeconds(40));
+        stage.faults().letPass(Duration.ofSeconds(40));
         String answer = stage.cluster().ask(survivor, "ready").stdout();
-        stage.figure("ready with a full disk", answer.contains("behind") ? 0 : 1, 0);
+        stage.report().figure("ready with a full disk", answer.contains("behind") ? 0 : 1, 0);
 
         stage.endWrites();
         Duration unstored = Duration.between(full, Instant.now());
         new LossDrill(stage).loseOthers(survivor);
-        stage.fillDisk(survivor, false);
+        stage.faults().fillDisk(survivor, false);
         Duration bound = Duration.ofSeconds(statedLoss(survivor));
-        stage.figure("writes that it didn't store", unstored);
-        stage.figure("stated loss", bound);
+        stage.report().figure("writes that it didn't store", unstored);
+        stage.report().figure("stated loss", bound);
         Stage.require(bound.compareTo(unstored) >= 0, "the stated loss is true");
         acceptLoss(survivor);
     }
@@ -75,12 +75,12 @@ public record UntidyDrill(Stage stage) {
     }
 
     private void acceptLoss(LocalAgent survivor) {
-        stage.awaitLog(survivor, "consul-launcher recovery apply ");
+        stage.await().log(survivor, "consul-launcher recovery apply ");
         stage.cluster().ask(survivor, "recovery", "apply", "--yes").exits(1);
         Stage.require(stage.applied() == 0, "neither auto nor --yes alone applies the plan");
         String loss = "--accept-loss=" + statedLoss(survivor) + "s";
         stage.cluster().ask(survivor, "recovery", "apply", "--yes", loss).exits(0);
-        stage.awaitVoters(survivor, 3);
+        stage.await().voters(survivor, 3);
         stage.lost();
     }
 
@@ -88,62 +88,65 @@ public record UntidyDrill(Stage stage) {
     private void hung() {
         LocalAgent survivor = stage.servers().getFirst();
         List<LocalAgent> others = stage.servers().subList(1, 3);
-        others.forEach(agent -> stage.terminateSlowly(agent, HELD_SECONDS));
-        others.forEach(_ -> stage.launch());
-        stage.letPass(Duration.ofSeconds(HELD_SECONDS));
-        stage.figure("stated loss", Duration.ofSeconds(statedLoss(survivor)));
+        others.forEach(agent -> stage.faults().terminateSlowly(agent, HELD_SECONDS));
+        others.forEach(_ -> stage.instances().launch());
+        stage.faults().letPass(Duration.ofSeconds(HELD_SECONDS));
+        stage.report().figure("stated loss", Duration.ofSeconds(statedLoss(survivor)));
         requireRecovery(survivor);
     }
 
     private void survivorAway() {
         LocalAgent survivor = stage.servers().getFirst();
-        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitLog(survivor, "EC2 says that");
-        LocalAgent first = stage.launch();
+        stage.servers().subList(1, 3).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().log(survivor, "EC2 says that");
+        LocalAgent first = stage.instances().launch();
         first.awaitStatus(survivor.spec().id(), "alive");
 
         survivor.kill();
-        LocalAgent second = stage.launch();
+        LocalAgent second = stage.instances().launch();
         stage.requireNoLeader(List.of(first, second), ABSENCE);
-        requireRecovery(stage.restart(survivor));
+        requireRecovery(stage.instances().restart(survivor));
     }
 
     /// Enough servers for a new cluster are launched while the survivor's instance is stopped.
     private void emptyCluster() {
         stage.endWrites();
         LocalAgent survivor = stage.servers().getFirst();
-        stage.letPass(Duration.ofSeconds(35));
-        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.awaitLog(survivor, "EC2 says that");
+        stage.faults().letPass(Duration.ofSeconds(35));
+        stage.servers().subList(1, 3).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.await().log(survivor, "EC2 says that");
         Path kept = survivor.data().resolve("before-outage/state.snap");
         stage.until("its snapshot", () -> Files.exists(kept));
         stage.cluster().consul().command("snapshot", "inspect", kept).run().exits(0);
-        stage.lose(survivor, "stop");
-        List<LocalAgent> replacements = List.of(stage.launch(), stage.launch(), stage.launch());
+        stage.faults().lose(survivor, "stop");
+        List<LocalAgent> replacements = List.of(
+                stage.instances().launch(),
+                stage.instances().launch(),
+                stage.instances().launch());
         stage.requireNoLeader(replacements, LONG_ABSENCE);
-        stage.awaitAnyLog(survivor.spec().id() + " may hold the data");
+        stage.await().anyLog(survivor.spec().id() + " may hold the data");
 
-        requireRecovery(stage.restart(survivor));
+        requireRecovery(stage.instances().restart(survivor));
     }
 
     private void lastCopy() {
         LocalAgent survivor = stage.servers().getFirst();
-        stage.servers().subList(1, 3).forEach(agent -> stage.lose(agent, "terminate"));
-        stage.announceTermination(survivor);
-        LocalAgent heir = stage.launch();
-        stage.launch();
-        stage.launch();
+        stage.servers().subList(1, 3).forEach(agent -> stage.faults().lose(agent, "terminate"));
+        stage.faults().announceTermination(survivor);
+        LocalAgent heir = stage.instances().launch();
+        stage.instances().launch();
+        stage.instances().launch();
 
         stage.until(
                 "the survivor's hook to end",
                 () -> !stage.cluster().ec2().groupWaitsFor(survivor.spec().id()));
-        stage.lose(survivor, "terminate");
-        stage.awaitVoters(heir, 3);
+        stage.faults().lose(survivor, "terminate");
+        stage.await().voters(heir, 3);
         requireData();
     }
 
     private void requireRecovery(LocalAgent survivor) {
-        stage.awaitVoters(survivor, stage.servers().size());
+        stage.await().voters(survivor, stage.servers().size());
         requireData();
     }
 

@@ -70,7 +70,7 @@ public final class EcsService implements AutoCloseable {
     /// The shipped service of a role. The stage's agents of that role get its variables.
     public EcsService(Stage stage, LocalAgent.Role role) {
         this(stage, ServiceTemplate.of(stage.cluster().launcher(), role), Pace.FAST);
-        stage.setForRole(role, template.environment());
+        stage.starter().setForRole(role, template.environment());
     }
 
     public EcsService(Stage stage, ServiceTemplate template, Pace pace) {
@@ -94,7 +94,7 @@ public final class EcsService implements AutoCloseable {
     /// Ends an instance as one that loses its power.
     public void lose(LocalAgent.Spec instance) {
         forget(instance);
-        stage.lose(stage.cluster().agent(instance.id()), "terminate");
+        stage.faults().lose(stage.cluster().agent(instance.id()), "terminate");
     }
 
     /// The container that was last started on an instance.
@@ -107,7 +107,7 @@ public final class EcsService implements AutoCloseable {
     /// @param stopApplication tells the last application to stop, and doesn't wait for it
     public void drain(LocalAgent.Spec instance, Runnable stopApplication) {
         forget(instance);
-        stage.announceTermination(container(instance));
+        stage.faults().announceTermination(container(instance));
         stopApplication.run();
         container(instance).stop(template.stopTimeout());
     }
@@ -115,10 +115,10 @@ public final class EcsService implements AutoCloseable {
     /// Ends an instance's container as its shutdown does, and starts the next task.
     public void reboot(LocalAgent.Spec instance) {
         forget(instance);
-        stage.note("reboot of " + container(instance));
+        stage.report().note("reboot of " + container(instance));
         container(instance).stop(SHUTDOWN_TIMEOUT);
-        stage.letPass(gap());
-        adopt(stage.restart(container(instance), template.environment()));
+        stage.faults().letPass(gap());
+        adopt(stage.instances().restart(container(instance), template.environment()));
     }
 
     /// Begins a deployment, whose tasks get the stage's variables as they are now.
@@ -181,11 +181,11 @@ public final class EcsService implements AutoCloseable {
                 container(instance).stop(template.stopTimeout());
                 Thread.sleep(gap());
                 started = revision;
-                containers.put(instance, stage.restart(container(instance), template.environment()));
+                containers.put(instance, stage.instances().restart(container(instance), template.environment()));
             }
         } catch (InterruptedException | AssertionError e) {
             if (instances.containsKey(instance)) {
-                stage.note("ECS gives up on " + first + ": " + e);
+                stage.report().note("ECS gives up on " + first + ": " + e);
             }
         }
     }
@@ -200,9 +200,9 @@ public final class EcsService implements AutoCloseable {
                 return;
             }
             Thread.sleep(RESTART_DELAY);
-            stage.note("the restart policy applies to " + container);
+            stage.report().note("the restart policy applies to " + container);
             // A container keeps its task's variables.
-            containers.put(instance, stage.restartAsItWas(container));
+            containers.put(instance, stage.instances().restartAsItWas(container));
         }
     }
 
@@ -241,7 +241,8 @@ public final class EcsService implements AutoCloseable {
             }
             if (failures == template.retries()) {
                 awaitReport();
-                stage.note("ECS replaces " + task + ": " + check.stdout().strip());
+                stage.report()
+                        .note("ECS replaces " + task + ": " + check.stdout().strip());
                 replaced.add(task);
                 firstReplacements.putIfAbsent(task.spec(), Instant.now());
                 return;
@@ -262,7 +263,7 @@ public final class EcsService implements AutoCloseable {
 
     private synchronized void markHealthy(LocalAgent task, int started) {
         healthyRevisions.put(task.spec(), started);
-        stage.note("healthy " + task);
+        stage.report().note("healthy " + task);
     }
 
     /// If so, the task no longer counts as healthy.
@@ -275,7 +276,7 @@ public final class EcsService implements AutoCloseable {
             return false;
         }
         healthyRevisions.remove(task.spec());
-        stage.note("the deployment stops " + task);
+        stage.report().note("the deployment stops " + task);
         return true;
     }
 

@@ -149,6 +149,11 @@ public enum Scenario {
                 || EnumSet.range(REFRESH, LIFETIME).contains(this);
     }
 
+    /// Whether the servers are in the autoscaling group that can have lifecycle hooks. Their quorum recovery is off.
+    boolean usesGroupWithHooks() {
+        return isReplacement() || this == LAST_COPY || this == IPV6;
+    }
+
     /// Whether it measures how long writes stop, which needs Consul's default timing.
     public boolean measuresWrites() {
         return isReplacement()
