@@ -1,5 +1,7 @@
 package consul.launcher.watch;
 
+import consul.launcher.agent.api.ConsulClient;
+import java.time.InstantSource;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.CachedLookup;
 import consul.launcher.common.log.Log;
@@ -15,14 +17,14 @@ final class ClientPoll {
     private final DnsStreamPoll dnsStreams;
     private final ClientRestarts restarts;
 
-    ClientPoll(WatchedAgent agent, ClientRestarts restarts, Log log) {
-        this.start = agent.clientSetup().start();
-        this.dnsCache = new DnsCachePoll(agent.client(), restarts, log);
+    ClientPoll(ClientSetup setup, ConsulClient consul, ClientRestarts restarts, InstantSource clock, Log log) {
+        this.start = setup.start();
+        this.dnsCache = new DnsCachePoll(consul, restarts, log);
         this.dnsStreams = new DnsStreamPoll(
-                agent.clientSetup().dnsCache(),
-                name -> CachedLookup.of(agent.client(), name),
+                setup.dnsCache(),
+                name -> CachedLookup.of(consul, name),
                 restarts,
-                agent.clock(),
+                clock,
                 log);
         this.restarts = restarts;
     }

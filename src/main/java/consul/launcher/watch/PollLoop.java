@@ -93,7 +93,7 @@ final class PollLoop {
         this.access = new AgentAccessPoll(
                 agent.reporting().features(), client, agent.reporting().observations(), log);
         this.tokens = new TokenPoll(client, agent.reporting().observations(), log);
-        this.clientPoll = new ClientPoll(agent, restarts, log);
+        this.clientPoll = new ClientPoll(agent.clientSetup(), agent.client(), restarts, agent.clock(), log);
         this.snapshotService = new SnapshotServicePoll(client);
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
