@@ -13,7 +13,7 @@ import consul.launcher.host.process.RunningAgents;
 import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
-import consul.launcher.watch.HealthFile;
+import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;

@@ -1,5 +1,13 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.stop.TerminationHookWait;
+import consul.launcher.watch.stop.SnapshotBeforeStop;
+import consul.launcher.watch.stop.LeaveProcedure;
+import consul.launcher.watch.stop.LeadershipTransfer;
+import consul.launcher.watch.stop.LastSnapshot;
+import consul.launcher.watch.stop.ClientDrain;
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NodeIdMark;

@@ -1,5 +1,9 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.health.HealthFile;
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
+import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;

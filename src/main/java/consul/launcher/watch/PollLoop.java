@@ -1,5 +1,12 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.stop.TerminationPoll;
+import consul.launcher.watch.stop.LeaveProcedure;
+import consul.launcher.watch.stop.LastSnapshot;
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
+import consul.launcher.watch.client.ClientRestarts;
+import consul.launcher.watch.client.ClientPoll;
 import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.api.ConsulAgents;

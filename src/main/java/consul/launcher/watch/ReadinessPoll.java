@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;

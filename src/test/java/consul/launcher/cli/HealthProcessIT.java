@@ -9,7 +9,7 @@ import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
-import consul.launcher.watch.HealthFile;
+import consul.launcher.watch.health.HealthFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.client.DnsCache;
+import consul.launcher.watch.client.ClientSetup;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,5 +1,7 @@
 package consul.launcher.watch;
 
+import consul.launcher.watch.context.WatchedAgent;
+import consul.launcher.watch.client.ClientSetup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.ExpectedNode;

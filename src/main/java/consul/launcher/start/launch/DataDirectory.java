@@ -21,7 +21,7 @@ import consul.launcher.host.process.RunningAgents;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
-import consul.launcher.watch.HealthFile;
+import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.ReadyFile;
 import java.io.IOException;
 import java.io.InputStream;

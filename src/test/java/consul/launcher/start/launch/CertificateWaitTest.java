@@ -11,7 +11,7 @@ import consul.launcher.start.plan.CloudAutoJoin.SearchObstacle;
 import consul.launcher.start.plan.PassedServers;
 import consul.launcher.testkit.RecordedControl;
 import consul.launcher.testkit.RecordedLog;
-import consul.launcher.watch.ClientRestarts;
+import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.watch.dispatch.ConsulPause;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,5 +1,7 @@
-package consul.launcher.watch;
+package consul.launcher.watch.context;
 
+import consul.launcher.watch.health.HealthFile;
+import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
@@ -19,7 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A supervised agent, with everything that the [PollLoop] needs to watch it.
+/// A supervised agent, with everything that is needed to watch it and to stop it.
 public record WatchedAgent(
         AgentProfile profile,
         ConsulClient client,

@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import consul.launcher.agent.api.ConsulClient;
 import java.time.InstantSource;
@@ -10,14 +10,14 @@ import consul.launcher.watch.health.Readiness;
 
 /// The steps of a poll that may request a restart of a client. They run before the poll's readiness is published, so
 /// that no application starts on a Consul that is about to be killed.
-final class ClientPoll {
+public final class ClientPoll {
 
     private final ClientSetup.StartPoll start;
     private final DnsCachePoll dnsCache;
     private final DnsStreamPoll dnsStreams;
     private final ClientRestarts restarts;
 
-    ClientPoll(ClientSetup setup, ConsulClient consul, ClientRestarts restarts, InstantSource clock, Log log) {
+    public ClientPoll(ClientSetup setup, ConsulClient consul, ClientRestarts restarts, InstantSource clock, Log log) {
         this.start = setup.start();
         this.dnsCache = new DnsCachePoll(consul, restarts, log);
         this.dnsStreams = new DnsStreamPoll(
@@ -29,7 +29,7 @@ final class ClientPoll {
         this.restarts = restarts;
     }
 
-    void poll(AgentObservation seen) {
+    public void poll(AgentObservation seen) {
         if (restarts.isPending()) {
             return;
         }

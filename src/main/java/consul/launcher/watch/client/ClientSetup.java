@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 /// What only the watch of a client needs.
 public record ClientSetup(DnsCache dnsCache, StartPoll start) {

@@ -1,10 +1,10 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import consul.launcher.agent.api.CachedLookup;
 import consul.launcher.agent.api.CachedLookup.Outcome;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.common.log.Log;
-import consul.launcher.watch.ClientRestarts.Remedy;
+import consul.launcher.watch.client.ClientRestarts.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// One attempt to transfer a server's leadership to another voter before the server stops or leaves. Without a
 /// transfer, the cluster accepts no writes until the other servers notice that the leader is gone and elect a new one.
 /// That takes about 10 s with Consul's default timing.
-final class LeadershipTransfer {
+public final class LeadershipTransfer {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -29,7 +30,7 @@ final class LeadershipTransfer {
     private volatile boolean requested;
     private volatile boolean abandoned;
 
-    LeadershipTransfer(ConsulClient agent, Log log) {
+    public LeadershipTransfer(ConsulClient agent, Log log) {
         this.agent = agent;
         this.log = log;
     }
@@ -37,7 +38,7 @@ final class LeadershipTransfer {
     /// Blocks until another server is the leader, the attempt has failed, or the limit is reached. Does nothing on a
     /// follower or on the only voter. The requests run on their own thread, so that the limit applies to all of
     /// them together.
-    void run(Threads threads, Duration limit) throws InterruptedException {
+    public void run(Threads threads, Duration limit) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         threads.start("transfer", () -> {
             try {

@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.dispatch.ConsulPause;
@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /// Bounds the restarts of a client's Consul and spaces them out, whatever their cause. Any thread may request a
-/// restart. The [PollLoop] carries it out, after it has deleted the ready file.
+/// restart. The poll loop carries it out, after it has deleted the ready file.
 public final class ClientRestarts {
 
     private static final Duration LEAST_PAUSE = Duration.ofSeconds(10);
@@ -71,7 +71,7 @@ public final class ClientRestarts {
         return isGranted;
     }
 
-    synchronized boolean isPending() {
+    public synchronized boolean isPending() {
         return isPending;
     }
 

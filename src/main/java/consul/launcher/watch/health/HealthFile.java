@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.health;
 
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.host.process.ProcessIdentity;
@@ -57,7 +57,7 @@ public record HealthFile(Path directory, ProcessIdentity owner) {
     }
 
     /// Writes the state together with the answer, which the starter script then gives.
-    void publish(HealthCheck health, Instant now) throws IOException {
+    public void publish(HealthCheck health, Instant now) throws IOException {
         write(health.passes(now) ? "pass" : "fail", health);
     }
 

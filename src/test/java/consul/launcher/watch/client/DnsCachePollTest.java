@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
@@ -9,7 +10,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
-import consul.launcher.watch.LeavePolicy.LeaveDecision;
+import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
 import consul.launcher.watch.health.AgentProfile;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes a server leave the cluster. The server transfers its leadership, is removed from the raft configuration, and
 /// only then leaves the gossip pool and exits.
-final class LeaveProcedure {
+public final class LeaveProcedure {
 
     /// Timeout of the request to leave. Usually the stop timeout ends the wait first.
     private static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(2);
@@ -47,7 +48,7 @@ final class LeaveProcedure {
     private volatile @Nullable RaftRemoval lastRemoval;
 
     /// @param stopTimeout after which the supervisor kills an agent that was told to leave
-    LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, Threads threads, Log log) {
+    public LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, Threads threads, Log log) {
         this.mode = mode;
         this.stopTimeout = stopTimeout;
         this.sleeper = sleeper;
@@ -58,17 +59,17 @@ final class LeaveProcedure {
         this.removals = log.withoutRepetitions();
     }
 
-    boolean appliesTo(AgentProfile agent) {
+    public boolean appliesTo(AgentProfile agent) {
         return agent.isServer() && mode != LeaveMode.NEVER;
     }
 
     /// Whether the agent has been told to leave.
-    boolean isLeaving() {
+    public boolean isLeaving() {
         return leaving;
     }
 
     /// The container is being stopped, so there will be no later attempt.
-    void stopRequested() {
+    public void stopRequested() {
         stopRequested = true;
     }
 
@@ -77,7 +78,7 @@ final class LeaveProcedure {
     ///
     /// @param ended whether the agent's process has ended
     /// @param decided as in [consul.launcher.host.process.SupervisorListener#decide]
-    void run(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided) throws InterruptedException {
+    public void run(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided) throws InterruptedException {
         if (!leave(agent, ended, decided)) {
             giveUp(decided);
         }
@@ -86,7 +87,7 @@ final class LeaveProcedure {
     /// Like [#run], for a server whose Consul would leave on its stop signal, by gossip alone. Servers that do so
     /// together can pass the leadership among themselves, and all stay voters. A server that can't be removed gets
     /// the signal after all.
-    void runInsteadOfSignal(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided)
+    public void runInsteadOfSignal(ConsulClient agent, BooleanSupplier ended, Consumer<Way> decided)
             throws InterruptedException {
         Optional<RaftRemoval> removal = awaitRemoval(agent);
         if (removal.isEmpty() || !leaveGossip(agent, removal.get(), ended, decided)) {
@@ -100,7 +101,7 @@ final class LeaveProcedure {
     }
 
     /// Whether the server is out of the raft configuration, after its Consul has exited. If not, logs what to do.
-    boolean hasLeft() {
+    public boolean hasLeft() {
         RaftRemoval removal = lastRemoval;
         if (removal == null) {
             return false;

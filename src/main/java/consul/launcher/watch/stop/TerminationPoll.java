@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /// Asks the metadata service whether the instance is being terminated. If so, makes a server leave the cluster.
-final class TerminationPoll {
+public final class TerminationPoll {
 
     /// A metadata service that doesn't answer is asked every half minute. That is often enough to see a Spot
     /// interruption notice in time.
@@ -30,7 +31,7 @@ final class TerminationPoll {
 
     private volatile Timed<AgentState.Instance> instance;
 
-    TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, BooleanSupplier isLeaving, Log log) {
+    public TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, BooleanSupplier isLeaving, Log log) {
         this.agent = agent;
         this.whenInstanceEnds = whenInstanceEnds;
         this.isLeaving = isLeaving;
@@ -39,15 +40,15 @@ final class TerminationPoll {
         this.instance = new Timed<>(AgentState.Instance.RUNNING, agent.clock().instant());
     }
 
-    Timed<AgentState.Instance> instance() {
+    public Timed<AgentState.Instance> instance() {
         return instance;
     }
 
-    boolean isTerminating() {
+    public boolean isTerminating() {
         return instance.state() == AgentState.Instance.TERMINATING;
     }
 
-    void poll() {
+    public void poll() {
         if (!backoff.skipsPoll()) {
             ask();
         }
@@ -59,7 +60,7 @@ final class TerminationPoll {
     }
 
     /// Thread-safe.
-    synchronized void ask() {
+    public synchronized void ask() {
         if (agent.stopping().notices().isEmpty() || isTerminating()) {
             return;
         }

@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 /// Whether an agent answers DNS from its cache, and who has turned that on.
 public enum DnsCache {

@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.common.log.Log;
@@ -19,7 +20,7 @@ import java.util.function.BooleanSupplier;
 /// services, and then leaves the cluster.
 ///
 /// @param stopTimeout after which the supervisor kills the agent
-record ClientDrain(WatchedAgent agent, Duration stopTimeout, Sleeper sleeper, Log log) {
+public record ClientDrain(WatchedAgent agent, Duration stopTimeout, Sleeper sleeper, Log log) {
 
     /// The last part of the stop timeout, which is reserved for the leave itself. A leave takes about 4 s.
     private static final Duration TIME_TO_LEAVE = Duration.ofSeconds(10);
@@ -29,7 +30,7 @@ record ClientDrain(WatchedAgent agent, Duration stopTimeout, Sleeper sleeper, Lo
     /// Blocks until it is time to send the stop signal to the client.
     ///
     /// @param isTerminating asks EC2 whether the instance is being terminated
-    Way run(BooleanSupplier isTerminating) throws InterruptedException {
+    public Way run(BooleanSupplier isTerminating) throws InterruptedException {
         Duration timeToLeave = Collections.min(List.of(TIME_TO_LEAVE, stopTimeout.dividedBy(2)));
         Instant deadline = agent.clock().instant().plus(stopTimeout).minus(timeToLeave);
         if (!isTerminating.getAsBoolean()) {

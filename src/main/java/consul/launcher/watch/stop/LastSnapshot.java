@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
@@ -20,16 +21,16 @@ import java.util.function.BooleanSupplier;
 /// has that voter's data.
 ///
 /// @param limit the longest time by which the snapshot may delay Consul's stop
-record LastSnapshot(WatchedAgent agent, Duration limit, Sleeper sleeper, Log log) {
+public record LastSnapshot(WatchedAgent agent, Duration limit, Sleeper sleeper, Log log) {
 
     /// The time between two checks of whether the operator is done. Short, because a stopping container is waiting.
     private static final Duration COMPLETION_INTERVAL = Duration.ofMillis(100);
 
-    boolean isConfigured() {
+    public boolean isConfigured() {
         return agent.profile().has(Duty.SNAPSHOT);
     }
 
-    boolean isOnlyVoter() {
+    public boolean isOnlyVoter() {
         // Check the leader first: without a leader, the agent takes seconds to answer /v1/agent/self.
         return AgentObservation.of(agent.client().leader()).hasLeader()
                 && agent.client().self() instanceof ApiAnswer.Ok(AgentSelf self)
@@ -41,7 +42,7 @@ record LastSnapshot(WatchedAgent agent, Duration limit, Sleeper sleeper, Log log
     /// meanwhile.
     ///
     /// @param since the time from which the limit counts
-    void take(Timed<AgentState.Instance> terminating, Instant since) {
+    public void take(Timed<AgentState.Instance> terminating, Instant since) {
         log.info("this is the only voter, and its instance is going away: taking a last snapshot");
         Instant end = since.plus(limit);
         Map<Duty, Need> snapshot = Map.of(Duty.SNAPSHOT, new Need(Need.Cause.TERMINATING, since));

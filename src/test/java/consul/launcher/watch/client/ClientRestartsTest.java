@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.testkit.RecordedControl;
 import consul.launcher.testkit.RecordedLog;
-import consul.launcher.watch.ClientRestarts.Remedy;
+import consul.launcher.watch.client.ClientRestarts.Remedy;
 import consul.launcher.watch.dispatch.ConsulPause;
 import java.nio.file.Path;
 import java.time.Duration;

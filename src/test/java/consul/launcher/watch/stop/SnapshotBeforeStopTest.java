@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;

@@ -1,5 +1,6 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotParts;
@@ -20,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The files give only an upper bound of its size. If that bound is too high, the snapshot is watched while it grows.
 ///
 /// @param mayKill whether Consul may be killed to end a snapshot, because it won't leave the cluster
-record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolean mayKill, Log log) {
+public record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolean mayKill, Log log) {
 
     /// Not even a kill ends Consul while it syncs a file. At 8 MB/s this much takes 8.4 s of Docker's 10 s.
     private static final long LARGEST = 64 << 20;
@@ -34,7 +35,7 @@ record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolean mayKi
     /// on its own thread, so that the limit applies to all of it.
     ///
     /// @return whether Consul must be killed at once, before it syncs a large snapshot
-    boolean run(Threads threads, Duration limit) {
+    public boolean run(Threads threads, Duration limit) {
         SnapshotRoom room = SnapshotRoom.measure(parts.files().data());
         boolean isWatched = room.mostBytes() > LARGEST;
         boolean isTooLarge = isWatched && (!mayKill || room.lastSnapshotBytes() > LARGEST_WATCHED);

@@ -1,4 +1,4 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;

@@ -1,8 +1,8 @@
-package consul.launcher.watch;
+package consul.launcher.watch.client;
 
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.log.Log;
-import consul.launcher.watch.ClientRestarts.Remedy;
+import consul.launcher.watch.client.ClientRestarts.Remedy;
 import java.util.Collections;
 import java.util.List;
 

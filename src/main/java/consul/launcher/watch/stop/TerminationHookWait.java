@@ -1,5 +1,7 @@
-package consul.launcher.watch;
+package consul.launcher.watch.stop;
 
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.Sleeper;
@@ -16,7 +18,7 @@ import java.util.function.BooleanSupplier;
 /// the instance runs, a server whose vote is still needed can be started again.
 ///
 /// @param terminating the instance's state before Consul ended
-record TerminationHookWait(
+public record TerminationHookWait(
         WatchedAgent agent, Timed<AgentState.Instance> terminating, BooleanSupplier hasLeft, Sleeper sleeper, Log log) {
 
     /// The time between two requests to the other servers.
@@ -26,7 +28,7 @@ record TerminationHookWait(
     private static final Duration COMPLETION_INTERVAL = Duration.ofMillis(250);
 
     /// Blocks for at most the limit. The work continues on its own thread for as long as the launcher runs.
-    void run(Threads threads, Duration limit) {
+    public void run(Threads threads, Duration limit) {
         CountDownLatch done = new CountDownLatch(1);
         threads.start("departure", () -> {
             try {

@@ -1,8 +1,8 @@
-package consul.launcher.watch;
+package consul.launcher.watch.context;
 
 /// Starts daemon threads. An interface, so that tests can imitate the failure when a container's thread limit is
 /// reached.
-interface Threads {
+public interface Threads {
 
     Threads DAEMON = (name, work) -> Thread.ofPlatform().daemon().name(name).start(work);
 
