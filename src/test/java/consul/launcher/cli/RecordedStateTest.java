@@ -145,7 +145,7 @@ final class RecordedStateTest {
         LauncherFiles files = open(release + "/start");
         RecordedLog log = new RecordedLog();
 
-        files.cleanUpInterruptedRecovery(log.log());
+        files.journal().cleanUpInterruptedRecovery(log.log());
 
         log.assertHas("interrupted before Consul had read peers.json");
         assertFalse(Files.exists(directory.resolve("raft/peers.json")));
@@ -158,10 +158,10 @@ final class RecordedStateTest {
         LauncherFiles files = open(release + "/start");
         Files.delete(directory.resolve("raft/peers.json"));
 
-        files.cleanUpInterruptedRecovery(new RecordedLog().log());
+        files.journal().cleanUpInterruptedRecovery(new RecordedLog().log());
 
-        assertTrue(files.applied().isPresent());
-        assertEquals(Set.of(text("node-id")), files.plannedIds());
+        assertTrue(files.journal().applied().isPresent());
+        assertEquals(Set.of(text("node-id")), files.journal().plannedIds());
     }
 
     @ParameterizedTest

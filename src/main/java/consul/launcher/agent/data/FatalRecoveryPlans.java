@@ -1,5 +1,6 @@
 package consul.launcher.agent.data;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,12 +52,12 @@ public final class FatalRecoveryPlans {
     /// @return whether the plan was rolled back, so that Consul may start again with its old state
     public boolean rollBackAfterExit(String hash, int exitCode) {
         try {
-            if (files.peersFile() != LauncherFiles.PeersFile.OURS) {
+            if (files.journal().peersFile() != PeersFile.OURS) {
                 return false;
             }
             String what = "Consul ended with exit code " + exitCode + " while it applied recovery plan " + hash;
             remember(hash, what);
-            files.rollBack();
+            files.journal().rollBack();
             log.error(what + ": the plan is rolled back, and Consul starts without it");
             return true;
         } catch (IOException e) {

@@ -26,7 +26,7 @@ public record DataExam(LauncherContext context, LaunchPlanResult planned, Doctor
         }
         var files = new LauncherFiles(planned.dataDirectory());
         try {
-            files.undecidable().ifPresent(why -> report.problem(TOPIC, why));
+            files.journal().undecidable().ifPresent(why -> report.problem(TOPIC, why));
             new ServerStartRule(files, context.clock()).recordedProblems().forEach(why -> report.problem(TOPIC, why));
         } catch (IOException e) {
             report.problem(TOPIC, e.toString(), "run this as the user that the launcher runs as");

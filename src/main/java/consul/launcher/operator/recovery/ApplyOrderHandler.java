@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Duty;
@@ -73,8 +74,8 @@ public record ApplyOrderHandler(
 
     private Seen read(String hash) throws IOException {
         ApplyProgress progress = ApplyProgress.read(files).orElse(new ApplyProgress(hash, Stage.ORDERED, ""));
-        boolean isWritten = files.applied().equals(Optional.of(hash));
-        boolean wasRead = isWritten && files.peersFile() == LauncherFiles.PeersFile.ABSENT;
+        boolean isWritten = files.journal().applied().equals(Optional.of(hash));
+        boolean wasRead = isWritten && files.journal().peersFile() == PeersFile.ABSENT;
         boolean hasReport = files.files().exists(LauncherFiles.REPORT);
         return new Seen(progress, isWritten, wasRead, hasReport, launcherRuns.getAsBoolean());
     }

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
@@ -124,7 +125,7 @@ final class QuorumPolicy {
         if (!InstanceId.isOne(facts.instanceId())) {
             return blocked(BlockedReason.NO_INSTANCE_ID, List.of(), "");
         }
-        if (facts.data().peersFile() == LauncherFiles.PeersFile.STRAY) {
+        if (facts.data().peersFile() == PeersFile.STRAY) {
             String file = facts.data().path() + "/raft/peers.json";
             return blocked(BlockedReason.STRAY_PEERS_JSON, List.of(file), "");
         }

@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.operator.evidence.BlockedReason;
@@ -102,11 +103,11 @@ record RecoveryPlanApplier(
 
     private void write(RecoveryPlan plan, RaftBackup backup) throws IOException {
         reporter.audit("applying plan " + plan.hash() + "\n" + plan.text());
-        if (context.files().peersFile() != LauncherFiles.PeersFile.ABSENT) {
+        if (context.files().journal().peersFile() != PeersFile.ABSENT) {
             throw new IOException("there is a " + plan.peersFile() + " already");
         }
         backup.finish();
-        context.files().writePlan(plan.hash(), plan.peersJson());
+        context.files().journal().writePlan(plan.hash(), plan.peersJson());
         context.log()
                 .info("starting Consul with plan " + plan.hash() + "; the raft state from before is in "
                         + plan.backupDirectory());

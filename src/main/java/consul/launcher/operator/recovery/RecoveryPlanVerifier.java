@@ -103,12 +103,12 @@ final class RecoveryPlanVerifier {
     /// Verifies and closes a plan whose `peers.json` Consul has read but that was never verified, if there is such a
     /// plan. Called on a server that has a leader.
     void verifyInterruptedPlan(AgentReport self) throws IOException {
-        Optional<String> hash = context.files().applied();
+        Optional<String> hash = context.files().journal().applied();
         if (hash.isEmpty()) {
             return;
         }
         String interrupted = "plan " + hash.get() + " was cut off after Consul had read peers.json; ";
-        String fault = missingServers(context.files().plannedIds(), self);
+        String fault = missingServers(context.files().journal().plannedIds(), self);
         if (fault.isEmpty()) {
             close(new ApplyProgress(hash.get(), ApplyProgress.Stage.VERIFIED, ""), interrupted + "verified");
         } else {
@@ -149,7 +149,7 @@ final class RecoveryPlanVerifier {
                 reporter.auditFailure(result);
             }
             progress.write(context.files());
-            context.files().forgetPlan();
+            context.files().journal().forgetPlan();
         });
     }
 

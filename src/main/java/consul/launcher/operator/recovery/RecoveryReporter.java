@@ -212,7 +212,7 @@ final class RecoveryReporter {
             Optional<ApplyProgress> open = ApplyProgress.read(files).filter(ApplyProgress::isOpen);
             if (open.isPresent()) {
                 String hash = open.get().plan();
-                boolean wasApplied = files.applied().equals(Optional.of(hash));
+                boolean wasApplied = files.journal().applied().equals(Optional.of(hash));
                 progress(hash, wasApplied ? Stage.STARTED : Stage.FAILED, reason);
             }
         });

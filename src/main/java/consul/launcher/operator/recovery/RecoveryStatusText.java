@@ -43,7 +43,7 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
 
     /// What the data directory holds, as a paragraph.
     public String directory() throws IOException {
-        String journal = files.journal()
+        String journal = files.journal().entry()
                 .map(entry -> "consul-launcher recovery " + entry.hash() + " " + entry.step())
                 .orElse("no plan is being applied");
         String owner = files.read(LauncherFiles.OWNER).orElse("not known yet");
@@ -53,7 +53,7 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
                 peers.json      %s
                 journal         %s
                 %s
-                """.formatted(files.data(), owner, files.peersFile(), journal, proofs());
+                """.formatted(files.data(), owner, files.journal().peersFile(), journal, proofs());
     }
 
     /// The report of a running launcher.

@@ -221,7 +221,7 @@ public final class DataDirectory implements AutoCloseable {
             return;
         }
         try {
-            new LauncherFiles(data).cleanUpInterruptedRecovery(log);
+            new LauncherFiles(data).journal().cleanUpInterruptedRecovery(log);
         } catch (IOException e) {
             throw new LaunchException(
                     LaunchException.FAILED,

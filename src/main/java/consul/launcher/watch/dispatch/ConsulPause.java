@@ -1,5 +1,6 @@
 package consul.launcher.watch.dispatch;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.data.LauncherFiles;
@@ -145,7 +146,7 @@ public final class ConsulPause implements ConsulControl {
     /// `peers.json`.
     synchronized void takeBackUnusedPlan() {
         try {
-            if (isPaused() || files.peersFile() == LauncherFiles.PeersFile.OURS) {
+            if (isPaused() || files.journal().peersFile() == PeersFile.OURS) {
                 takeBack();
                 log.warn("the launcher ends during a quorum recovery: the recovery plan is withdrawn");
             }
@@ -166,9 +167,9 @@ public final class ConsulPause implements ConsulControl {
     ///     plan may be outdated
     private void takeBack() throws IOException {
         try {
-            files.rollBack();
+            files.journal().rollBack();
         } catch (IOException e) {
-            if (files.peersFile() == LauncherFiles.PeersFile.OURS) {
+            if (files.journal().peersFile() == PeersFile.OURS) {
                 throw e;
             }
             log.warn("can't delete the files of an abandoned quorum recovery: " + e.getMessage());

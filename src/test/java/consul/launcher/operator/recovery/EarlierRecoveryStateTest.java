@@ -123,7 +123,7 @@ final class EarlierRecoveryStateTest {
         LauncherFiles files = open(state);
         String status = new RecoveryStatusText(files, () -> LATER).directory();
 
-        files.cleanUpInterruptedRecovery(said.log());
+        files.journal().cleanUpInterruptedRecovery(said.log());
 
         said.assertHas("Consul starts as before");
         assertTrue(status.contains(" " + step + "\n"), status);
@@ -139,7 +139,7 @@ final class EarlierRecoveryStateTest {
         LauncherFiles files = open(state);
         Files.writeString(data.resolve("raft/peers.json"), "[]");
 
-        files.cleanUpInterruptedRecovery(said.log());
+        files.journal().cleanUpInterruptedRecovery(said.log());
 
         assertEquals("[]", Files.readString(data.resolve("raft/peers.json")));
     }
@@ -154,10 +154,10 @@ final class EarlierRecoveryStateTest {
         LauncherFiles files = open(state);
         Files.delete(data.resolve("raft/peers.json"));
 
-        files.cleanUpInterruptedRecovery(said.log());
+        files.journal().cleanUpInterruptedRecovery(said.log());
 
         said.assertHas("the result is verified once Consul runs");
-        assertEquals(Set.of(voter), files.plannedIds());
+        assertEquals(Set.of(voter), files.journal().plannedIds());
     }
 
     @ParameterizedTest

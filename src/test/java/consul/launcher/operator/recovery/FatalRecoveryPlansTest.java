@@ -109,8 +109,8 @@ final class FatalRecoveryPlansTest {
     void blamesAPlanThatTheWholeContainerEndedWithTwice(int times) throws IOException {
         lost();
         for (int i = 0; i < times; i++) {
-            it.files.writePlan(HASH, "[]");
-            it.files.cleanUpInterruptedRecovery(it.log);
+            it.files.journal().writePlan(HASH, "[]");
+            it.files.journal().cleanUpInterruptedRecovery(it.log);
         }
 
         assertEquals(times == 1, it.pollUntil(it.launcher(), it::hasLeader), it.said::toString);

@@ -118,7 +118,7 @@ public final class InProcessLauncher {
         Map<String, String> texts = world.disk().texts;
         if (texts.containsKey("launcher/journal") || texts.containsKey("launcher/peers.json")) {
             try {
-                new LauncherFiles(world.disk()).cleanUpInterruptedRecovery(log);
+                new LauncherFiles(world.disk()).journal().cleanUpInterruptedRecovery(log);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

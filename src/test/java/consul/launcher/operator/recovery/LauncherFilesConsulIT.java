@@ -10,7 +10,7 @@ import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles;
-import consul.launcher.agent.data.LauncherFiles.PeersFile;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
@@ -85,9 +85,9 @@ final class LauncherFilesConsulIT {
             String what = "killed after change " + changes;
             assertEquals(137, apply(place, changes), what);
 
-            place.cleanUpInterruptedRecovery(log);
+            place.journal().cleanUpInterruptedRecovery(log);
 
-            assertEquals(PeersFile.ABSENT, place.peersFile(), what);
+            assertEquals(PeersFile.ABSENT, place.journal().peersFile(), what);
             try (Running running = agent(place.data())) {
                 awaitLeader(running);
                 awaitWhatWasKept(what);
@@ -102,7 +102,7 @@ final class LauncherFilesConsulIT {
     void isTakenInByConsulAndThenToBeVerified() throws IOException {
         LauncherFiles place = copied("whole");
         assertEquals(0, apply(place, CHANGES + 1));
-        assertEquals(PeersFile.OURS, place.peersFile());
+        assertEquals(PeersFile.OURS, place.journal().peersFile());
 
         try (Running running = agent(place.data())) {
             awaitLeader(running);
@@ -113,8 +113,8 @@ final class LauncherFilesConsulIT {
             running.await();
         }
 
-        place.cleanUpInterruptedRecovery(log);
-        assertEquals(Optional.of(HASH), place.applied(), "to be verified");
+        place.journal().cleanUpInterruptedRecovery(log);
+        assertEquals(Optional.of(HASH), place.journal().applied(), "to be verified");
     }
 
     @Test
@@ -126,7 +126,7 @@ final class LauncherFilesConsulIT {
             consul.run(ADDRESS, "kv", "put", "large", "@" + value).exits(0);
             assertInstanceOf(ApiAnswer.Ok.class, agents().takeSnapshot(OutageSnapshot.NOWHERE));
         }
-        place.writePlan(HASH, peers);
+        place.journal().writePlan(HASH, peers);
 
         try (Running running = agent(place.data())) {
             awaitLeader(running);

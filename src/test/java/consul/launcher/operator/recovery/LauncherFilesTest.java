@@ -13,7 +13,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
-import consul.launcher.agent.data.LauncherFiles.PeersFile;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.log.Log;
 import consul.launcher.contract.NeedsRoot;
@@ -128,7 +128,7 @@ final class LauncherFilesTest {
             };
             LauncherFiles files = new LauncherFiles(this);
             new RaftBackup(files, stepped, HASH, CLOCK).finish();
-            files.writePlan(HASH, peers);
+            files.journal().writePlan(HASH, peers);
         }
     }
 
@@ -178,9 +178,9 @@ final class LauncherFilesTest {
 
         assertEquals(before, contents(BACKUP));
         assertEquals(PEERS, read("raft/peers.json"));
-        assertEquals(PeersFile.OURS, files.peersFile());
-        assertEquals(Optional.of(HASH), files.applied());
-        assertEquals(Set.of("a"), files.plannedIds());
+        assertEquals(PeersFile.OURS, files.journal().peersFile());
+        assertEquals(Optional.of(HASH), files.journal().applied());
+        assertEquals(Set.of("a"), files.journal().plannedIds());
         assertEquals(
                 "rw-r--r--",
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve("raft/peers.json"))));
@@ -192,14 +192,14 @@ final class LauncherFilesTest {
         int deaths = 0;
         for (int after = 1; diesAfter(after); after++) {
             deaths++;
-            files.cleanUpInterruptedRecovery(log);
+            files.journal().cleanUpInterruptedRecovery(log);
             assertEquals(raft, contents("raft"), "after " + after);
             assertEquals("", read("launcher/journal") + read("launcher/peers.json"), "after " + after);
             // And the next attempt goes through.
             apply(CLOCK);
             assertEquals(PEERS, read("raft/peers.json"), "after " + after);
             assertEquals(raft, contents(BACKUP), "after " + after);
-            files.rollBack();
+            files.journal().rollBack();
             new DataFiles(data).delete(BACKUP);
         }
         assertEquals(7, deaths, "changes on the disk");
@@ -245,12 +245,12 @@ final class LauncherFilesTest {
                     journal.equals("START") ? "consul-launcher recovery " + HASH + " START\n" : "\0\0");
         }
 
-        files.cleanUpInterruptedRecovery(log);
+        files.journal().cleanUpInterruptedRecovery(log);
 
         assertEquals(left == null ? "" : left, read("raft/peers.json"));
         said.assertHas(saidOfIt);
         boolean verified = saidOfIt.startsWith("the result is verified");
-        assertEquals(verified, files.applied().isPresent(), "the journal is needed for the verification");
+        assertEquals(verified, files.journal().applied().isPresent(), "the journal is needed for the verification");
     }
 
     @ParameterizedTest
@@ -261,7 +261,7 @@ final class LauncherFilesTest {
         write("launcher/journal", "");
         write("launcher/peers.json", planned);
 
-        IOException e = assertThrows(IOException.class, () -> files.cleanUpInterruptedRecovery(log));
+        IOException e = assertThrows(IOException.class, () -> files.journal().cleanUpInterruptedRecovery(log));
 
         assertEquals(
                 data.resolve("launcher/journal") + " is damaged, so it isn't known who wrote "
@@ -276,7 +276,7 @@ final class LauncherFilesTest {
         write("raft/peers.json", "[]");
 
         assertThrows(IOException.class, () -> apply(CLOCK));
-        files.rollBack();
+        files.journal().rollBack();
 
         assertEquals("[]", read("raft/peers.json"));
     }
@@ -290,7 +290,7 @@ final class LauncherFilesTest {
         });
 
         assertThrows(IOException.class, () -> interrupted.apply(PEERS));
-        files.rollBack();
+        files.journal().rollBack();
 
         assertEquals("[]", read("raft/peers.json"));
         assertEquals("", read("launcher/journal"));
@@ -510,7 +510,7 @@ final class LauncherFilesTest {
         Path link = Files.createSymbolicLink(data.resolve("raft"), elsewhere);
         apply(CLOCK); // root made it
         assertEquals("log", read(BACKUP + "/raft.db"));
-        files.rollBack();
+        files.journal().rollBack();
 
         give(link);
         assertThrows(IOException.class, files::state);
@@ -530,7 +530,7 @@ final class LauncherFilesTest {
     void doesNotTakeForAbsentWhatItCanNotSee() throws IOException {
         LauncherFiles other = new LauncherFiles(Files.createDirectory(data.resolve("other")));
         Files.createSymbolicLink(data.resolve("other/raft"), data.resolve("other/raft"));
-        assertThrows(IOException.class, other::peersFile);
+        assertThrows(IOException.class, other.journal()::peersFile);
     }
 
     @ParameterizedTest
@@ -543,8 +543,8 @@ final class LauncherFilesTest {
         }
         write("raft/peers.json", PEERS);
 
-        assertEquals(Optional.empty(), files.applied());
-        assertEquals(PeersFile.STRAY, files.peersFile());
+        assertEquals(Optional.empty(), files.journal().applied());
+        assertEquals(PeersFile.STRAY, files.journal().peersFile());
         assertEquals(RecoveryLedger.EMPTY, loadLedger(Instant.EPOCH));
         files.appendAudit("more");
         assertEquals(Optional.of("more"), files.read(LauncherFiles.AUDIT));
@@ -608,7 +608,7 @@ final class LauncherFilesTest {
 
     private void apply(InstantSource clock) throws IOException {
         new RaftBackup(files, copier, HASH, clock).finish();
-        files.writePlan(HASH, PEERS);
+        files.journal().writePlan(HASH, PEERS);
     }
 
     /// The operator's ledger, with what a new launcher tells it of the own log.

@@ -7,7 +7,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles.DataState;
-import consul.launcher.agent.data.LauncherFiles.PeersFile;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.settings.Variables;

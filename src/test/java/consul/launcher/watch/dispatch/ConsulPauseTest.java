@@ -25,7 +25,7 @@ final class ConsulPauseTest {
         consul = new RecordedConsul(data);
         pause = new ConsulPause(consul, consul.files, InstantSource.system(), new RecordedLog().log());
         pause.stop();
-        consul.files.writePlan("abc", "[]");
+        consul.files.journal().writePlan("abc", "[]");
     }
 
     @Test

@@ -15,7 +15,7 @@ public enum FaultStep {
     BEFORE_STOP(State.OLD, "RemoteConsul.stop"),
     SECOND_CHECK(State.OLD, "RecoveryEvidence.gatherWithConsulStopped"),
     LAST_COPY(State.OLD, "RaftBackup.finish > DataFiles.rename"),
-    BEFORE_PEERS_JSON(State.OLD, "LauncherFiles.writePlan > DataFiles.link"),
+    BEFORE_PEERS_JSON(State.OLD, "DataFiles.link"),
     BEFORE_JOURNAL(State.OLD, "DataFiles.link > DataFiles.write"),
     BEFORE_START(State.OLD, "RemoteConsul.startWithPlan"),
     VERIFICATION(State.NEW, "RecoveryPlanVerifier.poll"),
