@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.cli.RecoveryConsole.Confirmation;
@@ -27,7 +28,7 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
 
     void run(String name, Confirmation confirmation, Content content) throws SnapshotException {
         ConsulClient agent = access.agent();
-        String datacenter = SnapshotSaver.value(agent.self(), "who it is").datacenter();
+        String datacenter = ConsulAnswers.value(agent.self(), "who it is").datacenter();
         StoredSnapshot snapshot = choose(name, datacenter);
         try (SnapshotAccess.LocalCopy copy = access.newLocalCopy();
                 SnapshotAccess.LocalCopy changed = access.newLocalCopy()) {
@@ -85,6 +86,6 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
         ProgressLine progress = new ProgressLine(context);
         ApiAnswer<Path> answer = agent.restoreSnapshot(file, bytes -> progress.at("restoring", bytes));
         progress.clear();
-        SnapshotSaver.value(answer, "to restore the snapshot");
+        ConsulAnswers.value(answer, "to restore the snapshot");
     }
 }

@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
@@ -73,7 +74,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     LocalCopy newLocalCopy() throws SnapshotException {
-        return new LocalCopy(SnapshotSaver.temporaryFile(temporaryDirectory()));
+        return new LocalCopy(ScratchDirectory.temporaryFile(temporaryDirectory()));
     }
 
     /// Copies a snapshot from the store, and verifies it.

@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.Agents;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
 public record AliveServers(Agents agents) {
 
     public List<StoreOwner.Server> find(Predicate<Member> wanted) throws SnapshotException {
-        List<Member> servers = SnapshotSaver.value(agents.servers(), "for its members");
+        List<Member> servers = ConsulAnswers.value(agents.servers(), "for its members");
         List<Member> alive =
                 servers.stream().filter(Member::isLiveServer).filter(wanted).toList();
         Map<String, AgentReport> reports = ask(alive);

@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.snapshot.SnapshotSaver;
@@ -10,16 +11,16 @@ import java.util.UUID;
 public record ClusterIds(StateClient state) {
 
     public Optional<String> read(String key) throws SnapshotException {
-        return SnapshotSaver.value(state.key(key, false), "for the cluster's id");
+        return ConsulAnswers.value(state.key(key, false), "for the cluster's id");
     }
 
     /// Returns false if the key exists already.
     boolean create(String key, String id) throws SnapshotException {
-        return SnapshotSaver.value(state.create(key, id), "to keep the cluster's id");
+        return ConsulAnswers.value(state.create(key, id), "to keep the cluster's id");
     }
 
     public void write(String key, String id) throws SnapshotException {
-        var _ = SnapshotSaver.value(state.write(key, id), "to keep the cluster's id");
+        var _ = ConsulAnswers.value(state.write(key, id), "to keep the cluster's id");
     }
 
     public String readOrCreate(String key) throws SnapshotException {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
@@ -88,7 +89,7 @@ public final class ConsulNewCluster implements NewCluster {
     @Override
     public void restore(Path archive) throws IOException {
         requireLock();
-        var _ = SnapshotSaver.value(agent.restoreSnapshot(archive, _ -> {}), "to restore the snapshot");
+        var _ = ConsulAnswers.value(agent.restoreSnapshot(archive, _ -> {}), "to restore the snapshot");
         awaitLeader();
     }
 

@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
@@ -40,7 +41,7 @@ public record ExistingData(ConsulClient agent) {
     public List<String> find(ScratchDirectory scratch) throws IOException {
         StateClient state = new StateClient(agent);
         List<String> found = new ArrayList<>();
-        for (String key : SnapshotSaver.value(state.keys(), "for its keys")) {
+        for (String key : ConsulAnswers.value(state.keys(), "for its keys")) {
             if (!key.equals(LAUNCHER_KEYS)) {
                 found.add("key " + key);
             }
@@ -50,7 +51,7 @@ public record ExistingData(ConsulClient agent) {
         }
 
         Map<String, Long> entries = countEntries(scratch);
-        boolean isSecondary = SnapshotSaver.value(new DatacenterClient(agent).remotePrimary(), "who it is")
+        boolean isSecondary = ConsulAnswers.value(new DatacenterClient(agent).remotePrimary(), "who it is")
                 .isPresent();
         found.addAll(isSecondary ? ofSecondary(entries) : ofPrimary(entries));
         return found;
@@ -60,14 +61,14 @@ public record ExistingData(ConsulClient agent) {
         List<String> found = new ArrayList<>(ofOtherKinds(entries));
         if (entries.containsKey("ConfigEntry")) {
             int bootstrapped =
-                    SnapshotSaver.value(new StateClient(agent).countBootstrappedEntries(), "for its config entries");
+                    ConsulAnswers.value(new StateClient(agent).countBootstrappedEntries(), "for its config entries");
             long others = entries.get("ConfigEntry") - bootstrapped;
             if (others > 0) {
                 found.add(others + " ConfigEntry");
             }
         }
         if (entries.containsKey("ACLToken")) {
-            found.addAll(SnapshotSaver.value(new AclClient(agent).addedByUsers(), "for its tokens"));
+            found.addAll(ConsulAnswers.value(new AclClient(agent).addedByUsers(), "for its tokens"));
         }
         return found;
     }
@@ -77,7 +78,7 @@ public record ExistingData(ConsulClient agent) {
         unreplicated.keySet().removeAll(REPLICATED);
         List<String> found = new ArrayList<>(ofOtherKinds(unreplicated));
         if (entries.containsKey("ACLToken")) {
-            found.addAll(SnapshotSaver.value(new AclClient(agent).localTokens(), "for its tokens"));
+            found.addAll(ConsulAnswers.value(new AclClient(agent).localTokens(), "for its tokens"));
         }
         return found;
     }
@@ -101,8 +102,8 @@ public record ExistingData(ConsulClient agent) {
     /// An agent registers itself and its services again after a restore. The catalog is read before the members, so
     /// that the node of an agent that joins in between isn't mistaken for a node without an agent.
     Set<String> nodesWithoutAgent() throws SnapshotException {
-        List<String> registered = SnapshotSaver.value(new StateClient(agent).nodes(), "for its nodes");
-        List<Member> members = SnapshotSaver.value(agent.members(), "for its members");
+        List<String> registered = ConsulAnswers.value(new StateClient(agent).nodes(), "for its nodes");
+        List<Member> members = ConsulAnswers.value(agent.members(), "for its members");
         Set<String> nodes = new HashSet<>(registered);
         members.forEach(member -> nodes.remove(member.name()));
         return nodes;

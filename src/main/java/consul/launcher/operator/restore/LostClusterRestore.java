@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
@@ -101,7 +102,7 @@ public record LostClusterRestore(
 
     /// Only such a store is claimed: a claim in another datacenter's store would block that datacenter's restore.
     private boolean hasOwnDatacenter(List<StoredSnapshot> snapshots) throws SnapshotException {
-        AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
+        AgentReport self = ConsulAnswers.value(observer.agents().self(), "who it is");
         return snapshots.stream()
                 .anyMatch(each -> each.name().datacenter().equals(self.agent().datacenter()));
     }
@@ -161,8 +162,8 @@ public record LostClusterRestore(
 
     private ClusterFacts poll(Set<String> namedServers) throws SnapshotException {
         LocalAgentAnswers own = observer.askLocalAgent();
-        var _ = SnapshotSaver.value(own.self(), "who it is");
-        var _ = SnapshotSaver.value(own.members(), "for its members");
+        var _ = ConsulAnswers.value(own.self(), "who it is");
+        var _ = ConsulAnswers.value(own.members(), "for its members");
         if (hasTag()) {
             return observer.poll(own, namedServers, ClusterObserver.Limits.USUAL);
         }
@@ -189,7 +190,7 @@ public record LostClusterRestore(
 
     private PreparedSnapshot prepare(Download download, Attempt attempt) throws IOException {
         Path copy = attempt.scratch().newFile();
-        AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
+        AgentReport self = ConsulAnswers.value(observer.agents().self(), "who it is");
         var target = new RestoreIndex.Target(self.raft().lastIndex(), /* ownsStore= */ false);
         long index = indexes().nextIndex(download.name(), target);
         return PreparedSnapshot.of(download.name(), download.file(), copy, index, log);

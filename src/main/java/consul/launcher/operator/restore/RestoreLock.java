@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.time.Sleeper;
@@ -40,11 +41,11 @@ final class RestoreLock {
     boolean acquire(String newClusterId) throws SnapshotException {
         renewUntil = clock.instant().plus(LONGEST_HOLD);
         if (lease == null || !lease.renewer().isAlive()) {
-            String session = SnapshotSaver.value(state.session(SESSION_LIFE), "for a session");
+            String session = ConsulAnswers.value(state.session(SESSION_LIFE), "for a session");
             Thread renewer = Thread.ofPlatform().daemon().name("restore-lock").start(() -> keepRenewing(session));
             lease = new Lease(session, renewer);
         }
-        return SnapshotSaver.value(state.lock(StateClient.NEW_CLUSTER_ID, newClusterId, lease.session()), "for a lock");
+        return ConsulAnswers.value(state.lock(StateClient.NEW_CLUSTER_ID, newClusterId, lease.session()), "for a lock");
     }
 
     /// Whether the session of an acquired lock still exists. It ends by its timeout, and with any restore.

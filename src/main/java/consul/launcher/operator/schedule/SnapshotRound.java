@@ -1,5 +1,6 @@
 package consul.launcher.operator.schedule;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
@@ -69,7 +70,7 @@ public record SnapshotRound(
     }
 
     SnapshotReport run(Occasion occasion) throws IOException, InterruptedException {
-        AgentReport self = SnapshotSaver.value(observer.agents().self(), "who it is");
+        AgentReport self = ConsulAnswers.value(observer.agents().self(), "who it is");
         NewCluster cluster = new ConsulNewCluster(agent, files, observer.instanceId(), observer.clock());
         LostClusterRestore.Result restore = decideRestore(cluster, self);
         if (!restore.decided()) {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.schedule;
 
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
@@ -64,7 +65,7 @@ public record StoreOwnership(ConsulClient agent, SnapshotStore store, InstantSou
 
     /// The servers of the raft configuration that are alive. Gossip may also show servers of another cluster.
     private List<StoreOwner.Server> servers() throws SnapshotException {
-        List<String> peers = SnapshotSaver.value(agent.peers(), "for its servers");
+        List<String> peers = ConsulAnswers.value(agent.peers(), "for its servers");
         AliveServers alive = new AliveServers(new ConsulAgents(agent, agent::at));
         return alive.find(server -> peers.contains(server.raftAddress()));
     }

@@ -24,7 +24,7 @@ public final class ScratchDirectory implements AutoCloseable {
     private static final String DIRECTORY_PREFIX = "consul-launcher-operator-";
     private static final String LOCK_FILE = "consul-launcher.lock";
 
-    /// Also that of [SnapshotSaver#temporaryFile]. Files with other names are never deleted.
+    /// Files with other names are never deleted.
     private static final String FILE_PREFIX = "consul-launcher-";
 
     private final Path path;
@@ -41,8 +41,7 @@ public final class ScratchDirectory implements AutoCloseable {
             Path path = Files.createTempDirectory(parent, DIRECTORY_PREFIX);
             return new ScratchDirectory(path, createLock(path));
         } catch (IOException e) {
-            throw new SnapshotException("can't create a file in " + parent + " (" + FileErrors.describe(e)
-                    + "): set TMPDIR to a directory with room for a snapshot");
+            throw unusable(parent, e);
         }
     }
 
@@ -53,6 +52,17 @@ public final class ScratchDirectory implements AutoCloseable {
             all.forEach(ScratchDirectory::deleteIfAbandoned);
         } catch (IOException | DirectoryIteratorException e) {
             // An unusable TMPDIR is reported when it is needed.
+        }
+    }
+
+    /// Makes a file that only this user can read, and that doesn't outlive the JVM.
+    public static Path temporaryFile(Path directory) throws SnapshotException {
+        try {
+            Path file = Files.createTempFile(directory, FILE_PREFIX, ".snap");
+            file.toFile().deleteOnExit();
+            return file;
+        } catch (IOException e) {
+            throw unusable(directory, e);
         }
     }
 
@@ -72,6 +82,11 @@ public final class ScratchDirectory implements AutoCloseable {
         } catch (IOException | DirectoryIteratorException e) {
             // The next round tries again.
         }
+    }
+
+    private static SnapshotException unusable(Path directory, IOException cause) {
+        return new SnapshotException("can't create a file in " + directory + " (" + FileErrors.describe(cause)
+                + "): set TMPDIR to a directory with room for a snapshot");
     }
 
     private static Path parent(Environment environment) {

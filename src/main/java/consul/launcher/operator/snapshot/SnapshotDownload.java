@@ -39,7 +39,7 @@ public record SnapshotDownload(ConsulClient consul, TransferProgress progress) {
         if (answer instanceof ApiAnswer.Refused<Path> refused && refused.text().contains("connection reset by peer")) {
             throw SnapshotException.damaged(answer.describe());
         }
-        SnapshotSaver.value(answer, "for a snapshot into " + file);
+        ConsulAnswers.value(answer, "for a snapshot into " + file);
 
         progress.at("verifying it", 0);
         return SnapshotArchive.read(file);

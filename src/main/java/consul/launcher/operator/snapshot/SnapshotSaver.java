@@ -29,14 +29,11 @@ public record SnapshotSaver(
         InstantSource clock,
         TransferProgress progress) {
 
-    /// Raft's errors while its state lacks the last change of the configuration, and while nothing is applied at all.
-    private static final List<String> AWAITS_WRITE = List.of("cannot take snapshot now", "nothing new to snapshot");
-
     public StoredSnapshot save() throws SnapshotException {
-        Path file = temporaryFile(temporary);
+        Path file = ScratchDirectory.temporaryFile(temporary);
         try {
             SnapshotArchive archive = new SnapshotDownload(consul, progress).into(file);
-            AgentSelf self = value(consul.self(), "who it is");
+            AgentSelf self = ConsulAnswers.value(consul.self(), "who it is");
             SnapshotName name = SnapshotName.of(archive, clock.instant(), self.datacenter(), self.version());
             progress.at("storing it", 0);
             return store.put(name, file);
@@ -66,18 +63,6 @@ public record SnapshotSaver(
         return expired;
     }
 
-    /// Makes a file that only this user can read, and that doesn't outlive the JVM.
-    public static Path temporaryFile(Path directory) throws SnapshotException {
-        try {
-            Path file = Files.createTempFile(directory, "consul-launcher-", ".snap");
-            file.toFile().deleteOnExit();
-            return file;
-        } catch (IOException e) {
-            throw new SnapshotException("can't create a file in " + directory + " (" + FileErrors.describe(e)
-                    + "): set TMPDIR to a directory with room for a snapshot");
-        }
-    }
-
     private static void delete(Path file) {
         try {
             Files.deleteIfExists(file);
@@ -86,28 +71,4 @@ public record SnapshotSaver(
         }
     }
 
-    /// The value of Consul's answer. Any other outcome is thrown, with its remedy.
-    ///
-    /// @param what completes "Consul can't be asked …"
-    public static <T> T value(ApiAnswer<T> answer, String what) throws SnapshotException {
-        if (answer instanceof ApiAnswer.Ok<T>(T value)) {
-            return value;
-        }
-        if (answer instanceof ApiAnswer.Denied) {
-            throw new SnapshotException("Consul denied permission when asked " + what
-                    + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
-                    + " management token, which has acl = \"write\"");
-        }
-        if (answer instanceof ApiAnswer.Refused<T> refused
-                && AWAITS_WRITE.stream().anyMatch(refused.text()::contains)) {
-            throw new SnapshotException(
-                    "Consul takes no snapshot after a change of its servers, as by a recovery, until"
-                            + " something is written: try again in half a minute, or write any key first (consul kv put)");
-        }
-        String message = "Consul can't be asked " + what + ": " + answer.describe();
-        if (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()) {
-            message += ": start the agent, or set CONSUL_HTTP_ADDR to where it listens";
-        }
-        throw new SnapshotException(message);
-    }
 }

@@ -1,5 +1,7 @@
 package consul.launcher.operator.schedule;
 
+import consul.launcher.operator.snapshot.ScratchDirectory;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -118,12 +120,12 @@ final class SnapshotTaskConsulIT {
 
     @Test
     void restoresNothingOverAClusterThatWasRestoredWhileItHung() throws IOException {
-        Path archive = SnapshotSaver.temporaryFile(temporary);
-        SnapshotSaver.value(agent.saveSnapshot(archive, _ -> {}), "for a snapshot");
+        Path archive = ScratchDirectory.temporaryFile(temporary);
+        ConsulAnswers.value(agent.saveSnapshot(archive, _ -> {}), "for a snapshot");
         NewCluster hung = new ConsulNewCluster(agent, new LauncherFiles(home), "", clock);
         String newClusterId = hung.newClusterId();
         assertTrue(hung.lock(newClusterId));
-        SnapshotSaver.value(agent.restoreSnapshot(archive, _ -> {}), "to restore");
+        ConsulAnswers.value(agent.restoreSnapshot(archive, _ -> {}), "to restore");
         Eventually.until("a write", () -> state.create("written", "since") instanceof ApiAnswer.Ok);
 
         assertThrows(SnapshotException.class, () -> hung.restore(archive));

@@ -25,7 +25,7 @@ final class ScratchDirectoryProcessIT {
     static final class Round {
         public static void main(String[] arguments) throws Exception {
             try (ScratchDirectory scratch = ScratchDirectory.create(new Environment(Map.of("TMPDIR", arguments[0])))) {
-                SnapshotSaver.temporaryFile(scratch.path());
+                ScratchDirectory.temporaryFile(scratch.path());
                 System.out.println(scratch.newFile());
                 Thread.currentThread().join();
             }
@@ -38,7 +38,7 @@ final class ScratchDirectoryProcessIT {
 
     @Test
     void deletesTheFilesOfAKilledOperatorAndNoneThatAreInUse() throws IOException {
-        Path ofManualSave = SnapshotSaver.temporaryFile(temporary);
+        Path ofManualSave = ScratchDirectory.temporaryFile(temporary);
         try (Running round = Command.java(Round.class, temporary).start()) {
             Eventually.until(
                     () -> "a file of " + round, () -> round.stdoutSoFar().contains(".snap"));

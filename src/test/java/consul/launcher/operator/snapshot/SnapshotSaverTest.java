@@ -45,7 +45,7 @@ final class SnapshotSaverTest {
         assertEquals(
                 "Consul can't be asked who it is: no answer from http://127.0.0.1:8500: Connection refused: start the"
                         + " agent, or set CONSUL_HTTP_ADDR to where it listens",
-                assertThrows(SnapshotException.class, () -> SnapshotSaver.value(none, "who it is"))
+                assertThrows(SnapshotException.class, () -> ConsulAnswers.value(none, "who it is"))
                         .getMessage());
     }
 
