@@ -38,11 +38,7 @@ public record FailSafe(Settings settings) {
         return settings.problems(Part.EC2_API).isEmpty();
     }
 
-    /// Whether a server's operator may ask EC2 for the instances with the tag, for a recovery or a bootstrap.
-    public boolean allowsRecoveryByTag() {
-        RecoverySettings recovery = settings.recovery();
-        return recovery.mode() != RecoveryMode.OFF && recovery.tag().isPresent() && allowsAws();
-    }
+
 
     public boolean allowsHooks() {
         return allowsService(Variables.AWS_ENDPOINT_URL_AUTO_SCALING)

@@ -9,6 +9,8 @@ import okio.ByteString;
 
 /// Copies MessagePack values without decoding them, so that they stay the same byte for byte. Input that ends within a
 /// value is an [java.io.EOFException]. <https://github.com/msgpack/msgpack/blob/master/spec.md>
+///
+/// A library decodes and encodes again, and may then choose another form of a string or a number than Consul did.
 final class MessagePack {
 
     static final ByteString EMPTY_TEXT = ByteString.of((byte) 0xa0);

@@ -11,7 +11,8 @@ import okio.ForwardingSource;
 import okio.Okio;
 import okio.Source;
 
-/// The tar format, as far as Consul's snapshots use it: a few plain files with short names.
+/// The tar format, as far as Consul's snapshots use it: a few plain files with short names. Commons Compress
+/// would add itself and three more libraries to the image for this one header.
 public final class Tar {
 
     private static final int BLOCK = 512;
