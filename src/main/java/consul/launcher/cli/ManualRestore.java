@@ -1,6 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.cli.RecoveryConsole.Confirmation;
@@ -9,7 +8,7 @@ import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.ConfigReplication;
 import consul.launcher.operator.restore.IndexHistory;
 import consul.launcher.operator.restore.PreparedSnapshot;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;

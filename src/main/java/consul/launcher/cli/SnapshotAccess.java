@@ -1,6 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
@@ -8,7 +7,7 @@ import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.AgentLocator;

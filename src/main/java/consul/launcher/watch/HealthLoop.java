@@ -1,16 +1,16 @@
 package consul.launcher.watch;
 
-import consul.launcher.watch.health.HealthFile;
-import consul.launcher.watch.context.Threads;
-import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.watch.catalog.CatalogPoll;
+import consul.launcher.watch.client.ClientRestarts;
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
+import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.health.Timed;
 import consul.launcher.watch.protection.Protections;
 import java.io.IOException;

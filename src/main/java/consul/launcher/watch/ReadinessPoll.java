@@ -1,12 +1,12 @@
 package consul.launcher.watch;
 
-import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.PollBackoff;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.Readiness;

@@ -1,7 +1,5 @@
 package consul.launcher.watch;
 
-import consul.launcher.watch.client.DnsCache;
-import consul.launcher.watch.client.ClientSetup;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +11,8 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RecordedControl;
+import consul.launcher.watch.client.ClientSetup;
+import consul.launcher.watch.client.DnsCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package consul.launcher.watch;
 
-import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.client.ClientSetup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.ExpectedNode;
@@ -22,6 +20,8 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.watch.client.ClientSetup;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.health.AgentProfiles;

@@ -1,15 +1,12 @@
 package consul.launcher.agent.data;
 
-import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.data.DataFiles.DamagedFileException;
-import consul.launcher.common.log.Log;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The files that quorum recovery keeps and changes in Consul's data directory. Consul ignores the directory
@@ -158,5 +155,4 @@ public final class LauncherFiles {
             }
         }
     }
-
 }

@@ -38,8 +38,6 @@ public record FailSafe(Settings settings) {
         return settings.problems(Part.EC2_API).isEmpty();
     }
 
-
-
     public boolean allowsHooks() {
         return allowsService(Variables.AWS_ENDPOINT_URL_AUTO_SCALING)
                 && !settings.environment().isWrong(Variables.CONSUL_AUTOSCALING_GROUP);

@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.operator.recovery.ApplyProgress.Stage;

@@ -1,7 +1,6 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
-import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.operator.evidence.BlockedReason;
 import consul.launcher.operator.evidence.RecoveryEvidence;

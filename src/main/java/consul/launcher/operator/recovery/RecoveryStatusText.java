@@ -43,7 +43,8 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
 
     /// What the data directory holds, as a paragraph.
     public String directory() throws IOException {
-        String journal = files.journal().entry()
+        String journal = files.journal()
+                .entry()
                 .map(entry -> "consul-launcher recovery " + entry.hash() + " " + entry.step())
                 .orElse("no plan is being applied");
         String owner = files.read(LauncherFiles.OWNER).orElse("not known yet");

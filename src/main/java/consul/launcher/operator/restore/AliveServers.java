@@ -1,6 +1,5 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.Agents;
@@ -8,7 +7,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.store.StoreOwner;
 import java.time.DateTimeException;
 import java.time.Instant;

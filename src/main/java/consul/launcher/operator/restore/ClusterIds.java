@@ -1,9 +1,8 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.operator.archive.SnapshotException;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import java.util.Optional;
 import java.util.UUID;
 

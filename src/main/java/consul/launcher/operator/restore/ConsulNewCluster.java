@@ -1,15 +1,14 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotDownload;
-import consul.launcher.operator.snapshot.SnapshotSaver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
@@ -8,9 +7,9 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.archive.StateReader;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotDownload;
-import consul.launcher.operator.snapshot.SnapshotSaver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

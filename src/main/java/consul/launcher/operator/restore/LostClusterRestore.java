@@ -1,6 +1,5 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
@@ -16,8 +15,8 @@ import consul.launcher.operator.cluster.LocalAgentAnswers;
 import consul.launcher.operator.restore.RestorePolicy.Action;
 import consul.launcher.operator.restore.RestorePolicy.Restore;
 import consul.launcher.operator.restore.RestorePolicy.StartNew;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
-import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;

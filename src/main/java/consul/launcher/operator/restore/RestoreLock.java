@@ -1,11 +1,10 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.operator.archive.SnapshotException;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
@@ -19,6 +18,7 @@ import consul.launcher.operator.restore.ConfigReplication;
 import consul.launcher.operator.restore.ConsulNewCluster;
 import consul.launcher.operator.restore.LostClusterRestore;
 import consul.launcher.operator.restore.NewCluster;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotPolicy;
 import consul.launcher.operator.snapshot.SnapshotSaver;

@@ -1,6 +1,5 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
@@ -9,8 +8,8 @@ import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.AliveServers;
 import consul.launcher.operator.restore.ClusterIds;
 import consul.launcher.operator.restore.RestoreObstacle;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.SnapshotPolicy;
-import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.HeldSnapshots;
 import consul.launcher.operator.store.SnapshotStore;

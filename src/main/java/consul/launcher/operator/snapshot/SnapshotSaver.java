@@ -1,9 +1,7 @@
 package consul.launcher.operator.snapshot;
 
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.common.files.FileErrors;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.store.HeldSnapshots;
@@ -70,5 +68,4 @@ public record SnapshotSaver(
             // The JVM tries again at its end.
         }
     }
-
 }

@@ -1,12 +1,12 @@
 package consul.launcher.watch.client;
 
-import consul.launcher.agent.api.ConsulClient;
-import java.time.InstantSource;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.CachedLookup;
+import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.Readiness;
+import java.time.InstantSource;
 
 /// The steps of a poll that may request a restart of a client. They run before the poll's readiness is published, so
 /// that no application starts on a Consul that is about to be killed.
@@ -20,12 +20,8 @@ public final class ClientPoll {
     public ClientPoll(ClientSetup setup, ConsulClient consul, ClientRestarts restarts, InstantSource clock, Log log) {
         this.start = setup.start();
         this.dnsCache = new DnsCachePoll(consul, restarts, log);
-        this.dnsStreams = new DnsStreamPoll(
-                setup.dnsCache(),
-                name -> CachedLookup.of(consul, name),
-                restarts,
-                clock,
-                log);
+        this.dnsStreams =
+                new DnsStreamPoll(setup.dnsCache(), name -> CachedLookup.of(consul, name), restarts, clock, log);
         this.restarts = restarts;
     }
 

@@ -1,18 +1,18 @@
 package consul.launcher.watch.context;
 
-import consul.launcher.watch.health.HealthFile;
-import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.catalog.CatalogPoll;
+import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.status.StatusLine;
 import java.nio.file.Path;
 import java.time.InstantSource;

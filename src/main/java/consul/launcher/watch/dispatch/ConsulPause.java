@@ -1,9 +1,9 @@
 package consul.launcher.watch.dispatch;
 
-import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.host.process.AgentControl;

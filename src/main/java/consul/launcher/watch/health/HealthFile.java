@@ -2,9 +2,6 @@ package consul.launcher.watch.health;
 
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.host.process.ProcessIdentity;
-import consul.launcher.watch.health.AgentCondition;
-import consul.launcher.watch.health.HealthCheck;
-import consul.launcher.watch.health.Timed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

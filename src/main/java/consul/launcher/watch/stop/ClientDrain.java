@@ -1,11 +1,11 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
+import consul.launcher.watch.context.WatchedAgent;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

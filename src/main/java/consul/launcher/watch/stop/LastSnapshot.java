@@ -1,12 +1,12 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.common.time.Sleeper;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;

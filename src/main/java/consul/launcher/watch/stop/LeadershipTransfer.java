@@ -1,12 +1,12 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.log.Log;
+import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.health.ApiFeature;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

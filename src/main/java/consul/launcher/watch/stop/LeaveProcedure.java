@@ -1,6 +1,5 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
@@ -10,8 +9,9 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
-import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
+import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotParts;
 import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.log.Log;
+import consul.launcher.watch.context.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

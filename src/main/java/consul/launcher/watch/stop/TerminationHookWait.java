@@ -1,10 +1,10 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
-import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.Sleeper;
+import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;
 import consul.launcher.watch.health.WakeRule;

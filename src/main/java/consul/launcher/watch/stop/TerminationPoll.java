@@ -1,6 +1,5 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
@@ -8,6 +7,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.PollBackoff;
 import consul.launcher.host.metadata.TerminationNotices;
+import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;

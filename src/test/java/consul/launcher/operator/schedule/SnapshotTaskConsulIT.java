@@ -1,7 +1,5 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.operator.snapshot.ScratchDirectory;
-import consul.launcher.operator.snapshot.ConsulAnswers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,7 +22,8 @@ import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.restore.ConsulNewCluster;
 import consul.launcher.operator.restore.NewCluster;
-import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.snapshot.ConsulAnswers;
+import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.task.Step;
 import consul.launcher.testkit.DutyDriver;

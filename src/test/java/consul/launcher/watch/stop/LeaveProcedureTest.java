@@ -1,6 +1,5 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +11,7 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.watch.context.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.watch.context.Threads;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -11,6 +10,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
+import consul.launcher.watch.context.Threads;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
