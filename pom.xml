@@ -468,16 +468,9 @@
                                 <sync todir="${launcher.directory}/docs" overwrite="true">
                                     <fileset dir="${project.basedir}/docs"/>
                                 </sync>
-                                <!-- A link that leads out of docs would be dead there, so it becomes a file's name. -->
-                                <substitution id="unlinked" expression="\1 (`\2` in the repository)"/>
-                                <replaceregexp match="\[([^\[\]]*)\]\(\.\./([^)]*)\)" flags="g" encoding="UTF-8">
-                                    <substitution refid="unlinked"/>
-                                    <fileset dir="${launcher.directory}/docs" includes="*.md"/>
-                                </replaceregexp>
-                                <replaceregexp match="\[([^\[\]]*)\]\(\.\./\.\./([^)]*)\)" flags="g" encoding="UTF-8">
-                                    <substitution refid="unlinked"/>
-                                    <fileset dir="${launcher.directory}/docs" includes="*/*.md"/>
-                                </replaceregexp>
+                                <exec executable="${project.basedir}/bin/lib/build/unlink-sources" failonerror="true">
+                                    <arg value="${launcher.directory}"/>
+                                </exec>
                                 <chmod perm="755">
                                     <fileset dir="${launcher.directory}" includes="consul-launcher *.sh"/>
                                 </chmod>
