@@ -22,8 +22,6 @@
         <!-- source and target, not release: sun.misc.Signal is outside of what "release" lets through. -->
         <maven.compiler.source>25</maven.compiler.source>
         <maven.compiler.target>25</maven.compiler.target>
-        <!-- In spite of its name, this compiles all files after any change. -->
-        <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
         <!-- A range: the toolchain selection doesn't understand a bare "25". -->
         <jdk.toolchain>[25,26)</jdk.toolchain>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -414,25 +412,6 @@
                             </target>
                         </configuration>
                     </execution>
-                    <!-- The profile some-tests leaves classes that look current, but may hold another's old constants. -->
-                    <execution>
-                        <id>partly-compiled</id>
-                        <phase>initialize</phase>
-                        <goals>
-                            <goal>run</goal>
-                        </goals>
-                        <configuration>
-                            <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                                <property name="whole" value="${maven.compiler.useIncrementalCompilation}"/>
-                                <property name="mark" value="${classes.parent}/partly-compiled"/>
-                                <available if:true="${whole}" file="${mark}" property="outdated"/>
-                                <delete if:set="outdated" dir="${project.build.outputDirectory}"/>
-                                <delete if:set="outdated" dir="${project.build.testOutputDirectory}"/>
-                                <delete if:set="outdated" file="${mark}"/>
-                                <touch unless:true="${whole}" file="${mark}" mkdirs="true"/>
-                            </target>
-                        </configuration>
-                    </execution>
                     <!-- The JVM doesn't notice that a cache belongs to another jar, and would run the old code. -->
                     <execution>
                         <id>forget</id>
@@ -676,7 +655,7 @@
 
     <profiles>
         <profile>
-            <!-- With -Dtest=…, only changed files are compiled, and not those that use them. -->
+            <!-- A test that -Dtest names runs whatever its tag. -->
             <id>some-tests</id>
             <activation>
                 <property>
@@ -684,13 +663,11 @@
                 </property>
             </activation>
             <properties>
-                <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-                <enforcer.skip>true</enforcer.skip>
                 <excludedGroups/>
             </properties>
         </profile>
         <profile>
-            <!-- With -Dit.test=…, no unit test runs unless -Dtest names it, and the jar is compiled whole. -->
+            <!-- A test that -Dit.test names runs whatever its tag. No unit test runs before it, unless -Dtest names one. -->
             <id>some-integration-tests</id>
             <activation>
                 <property>
@@ -698,7 +675,6 @@
                 </property>
             </activation>
             <properties>
-                <maven.compiler.useIncrementalCompilation>true</maven.compiler.useIncrementalCompilation>
                 <test>NoSuchTest</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
                 <excludedGroups/>

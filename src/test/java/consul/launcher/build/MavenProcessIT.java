@@ -72,17 +72,20 @@ final class MavenProcessIT {
     }
 
     @Test
-    void compilesOnlyTheEditedFileForANamedTest() throws IOException {
-        Path sources = Files.createDirectories(project.resolve("src/main/java/sample"));
-        Files.writeString(sources.resolve("Edited.java"), "package sample; class Edited {}");
-        Files.writeString(sources.resolve("Untouched.java"), "package sample; class Untouched {}");
-        Command compile = Command.of("mvn", "-B", "compile", "-Dtest=EditedTest");
-        run(compile);
+    void runsANamedTestWhateverItsTag() throws IOException {
+        Files.createDirectories(project.resolve("target/classes"));
+        Path tests = Files.createDirectories(project.resolve("src/test/java"));
+        Files.writeString(tests.resolve("SlowTest.java"), """
+                class SlowTest {
+                    @org.junit.jupiter.api.Test
+                    @org.junit.jupiter.api.Tag("slow")
+                    void passes() {}
+                }
+                """);
 
-        Files.writeString(sources.resolve("Edited.java"), "package sample; final class Edited {}");
-        String log = run(compile);
+        String log = run(Command.of("mvn", "-B", "test", "-Dtest=SlowTest"));
 
-        assertTrue(log.contains("Compiling 1 source file "), log);
+        assertTrue(log.contains("Tests run: 1,"), log);
     }
 
     private String run(Command maven) {
