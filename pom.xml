@@ -649,6 +649,32 @@
                     <artifactId>maven-site-plugin</artifactId>
                     <version>3.21.0</version>
                 </plugin>
+                <plugin>
+                    <!-- For bin/mutations, which names the classes, their tests, the JVM and the reports' directory. -->
+                    <groupId>org.pitest</groupId>
+                    <artifactId>pitest-maven</artifactId>
+                    <version>1.30.2</version>
+                    <dependencies>
+                        <dependency>
+                            <groupId>org.pitest</groupId>
+                            <artifactId>pitest-junit5-plugin</artifactId>
+                            <version>1.2.3</version>
+                        </dependency>
+                    </dependencies>
+                    <configuration>
+                        <parseSurefireConfig>false</parseSurefireConfig>
+                        <parseSurefireArgLine>false</parseSurefireArgLine>
+                        <argLine>${test.jvm} ${test.frugal} ${test.hosts} -Djunit.jupiter.execution.parallel.enabled=false</argLine>
+                        <environmentVariables>
+                            <AWS_EC2_METADATA_SERVICE_ENDPOINT>${test.metadata}</AWS_EC2_METADATA_SERVICE_ENDPOINT>
+                        </environmentVariables>
+                        <!-- In milliseconds, added to a test's usual time. A busy machine must not look like an endless loop. -->
+                        <timeoutConstant>30000</timeoutConstant>
+                        <!-- Lines that only log decide nothing. -->
+                        <avoidCallsTo>consul.launcher.common.log.Log</avoidCallsTo>
+                        <outputFormats>XML,HTML</outputFormats>
+                    </configuration>
+                </plugin>
             </plugins>
         </pluginManagement>
     </build>
@@ -785,39 +811,6 @@
                                     </platform>
                                 </platforms>
                             </from>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- For bin/mutations, which names the classes, their tests, the JVM and the reports' directory. -->
-            <id>mutations</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.pitest</groupId>
-                        <artifactId>pitest-maven</artifactId>
-                        <version>1.30.2</version>
-                        <dependencies>
-                            <dependency>
-                                <groupId>org.pitest</groupId>
-                                <artifactId>pitest-junit5-plugin</artifactId>
-                                <version>1.2.3</version>
-                            </dependency>
-                        </dependencies>
-                        <configuration>
-                            <parseSurefireConfig>false</parseSurefireConfig>
-                            <parseSurefireArgLine>false</parseSurefireArgLine>
-                            <argLine>${test.jvm} ${test.frugal} ${test.hosts} -Djunit.jupiter.execution.parallel.enabled=false</argLine>
-                            <environmentVariables>
-                                <AWS_EC2_METADATA_SERVICE_ENDPOINT>${test.metadata}</AWS_EC2_METADATA_SERVICE_ENDPOINT>
-                            </environmentVariables>
-                            <!-- In milliseconds, added to a test's usual time. A busy machine must not look like an endless loop. -->
-                            <timeoutConstant>30000</timeoutConstant>
-                            <!-- Lines that only log decide nothing. -->
-                            <avoidCallsTo>consul.launcher.common.log.Log</avoidCallsTo>
-                            <outputFormats>XML,HTML</outputFormats>
                         </configuration>
                     </plugin>
                 </plugins>
