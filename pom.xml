@@ -52,6 +52,7 @@
         <!-- Tests -->
         <junit.version>6.1.3</junit.version>
         <archunit.version>1.5.0</archunit.version>
+        <bouncycastle.version>1.85</bouncycastle.version>
         <testcontainers.version>2.0.5</testcontainers.version>
         <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
 
@@ -203,6 +204,13 @@
         <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-tls</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Certificates that okhttp-tls can't make: with name constraints, key usages or SHA-1. -->
+        <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcpkix-jdk18on</artifactId>
+            <version>${bouncycastle.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
