@@ -21,12 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every declared variable and file, in random spellings: the plan and the value are those of the clean text, or a
 /// message names the variable. `-Dspellings.seed` and `-Dspellings.cases` try others.
+///
+/// The whole range takes thousands of plans, so it has the tag `slow`. The other tests try a sample on each variable.
 final class SpellingsPropertyTest {
 
     private static final long SEED = Long.getLong("spellings.seed", 1);
@@ -79,36 +82,64 @@ final class SpellingsPropertyTest {
     @ParameterizedTest
     @MethodSource("variables")
     void aVariableMeansTheSameOrIsNamed(Variable<?> variable) throws IOException {
-        Random random = new Random(SEED + variable.hashCode());
-        String text = cleanText(variable);
-        PlannedAgent clean = plan(variable, text).starts();
-
-        for (int i = 0; i < CASES; i++) {
-            String typed = wrapped(listed(variable, text, random), random);
-            assertEquals(meaning(variable, clean), meaning(variable, plan(variable, typed)), typed);
-        }
-        for (String mistake : MISTAKES) {
-            String typed = mistake.replace("§", text) + pick(BLANKS, random);
-            assertSameOrNamed(variable, clean, plan(variable, typed), typed);
-        }
+        checkVariable(variable, 1, oneMistakeFor(variable));
     }
 
     @ParameterizedTest
     @MethodSource("withFileForm")
     void aFileMeansTheSameOrIsNamed(Variable<?> variable) throws IOException {
+        checkFile(variable, 1, oneMistakeFor(variable));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("variables")
+    void aVariableMeansTheSameOrIsNamedWithEveryMistake(Variable<?> variable) throws IOException {
+        checkVariable(variable, CASES, MISTAKES);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("withFileForm")
+    void aFileMeansTheSameOrIsNamedWithEveryMistake(Variable<?> variable) throws IOException {
+        checkFile(variable, CASES, MISTAKES);
+    }
+
+    /// The variables take the mistakes in turn, so that the sample has each mistake.
+    private static List<String> oneMistakeFor(Variable<?> variable) {
+        int position = variables().toList().indexOf(variable);
+        return List.of(MISTAKES.get(position % MISTAKES.size()));
+    }
+
+    private void checkVariable(Variable<?> variable, int spellings, List<String> mistakes) throws IOException {
+        Random random = new Random(SEED + variable.hashCode());
+        String text = cleanText(variable);
+        PlannedAgent clean = plan(variable, text).starts();
+
+        for (int i = 0; i < spellings; i++) {
+            String typed = wrapped(listed(variable, text, random), random);
+            assertEquals(meaning(variable, clean), meaning(variable, plan(variable, typed)), typed);
+        }
+        for (String mistake : mistakes) {
+            String typed = mistake.replace("§", text) + pick(BLANKS, random);
+            assertSameOrNamed(variable, clean, plan(variable, typed), typed);
+        }
+    }
+
+    private void checkFile(Variable<?> variable, int spellings, List<String> mistakes) throws IOException {
         Random random = new Random(SEED + variable.hashCode());
         String text = cleanText(variable);
         PlannedAgent clean = planWithFile(variable, text, "UTF-8").starts();
         assertTrue(clean.ofFiles().toString().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
 
-        for (int i = 0; i < CASES; i++) {
+        for (int i = 0; i < spellings; i++) {
             String typed = wrapped(text, random);
             assertEquals(
                     clean.ofFiles(),
                     planWithFile(variable, typed, pick(ENCODINGS, random)).ofFiles(),
                     typed);
         }
-        for (String mistake : MISTAKES) {
+        for (String mistake : mistakes) {
             String typed = mistake.replace("§", text);
             PlannedAgent agent = planWithFile(variable, typed, pick(ENCODINGS, random));
             assertSameOrNamed(variable.fileForm(), clean, agent, typed);
