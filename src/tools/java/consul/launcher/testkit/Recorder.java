@@ -236,11 +236,6 @@ public final class Recorder {
             return Unchecked.read(record.resolve("signals")).lines().toList();
         }
 
-        /// Sends a signal to the recorder itself.
-        public void signal(String signal) {
-            Running.send(signal, Long.toString(pid()));
-        }
-
         /// Lets a recorder that waits for signals exit with this code.
         public void end(int exitCode) {
             io(() -> Files.writeString(record.resolve("end"), Integer.toString(exitCode)));

@@ -24,12 +24,10 @@ public final class S3Server implements AutoCloseable {
     private static final String SECRET = "the-secret-of-S3Proxy";
 
     private final String address;
-    private final Path buckets;
     private final Running process;
 
-    private S3Server(String address, Path buckets, Running process) {
+    private S3Server(String address, Running process) {
         this.address = address;
-        this.buckets = buckets;
         this.process = process;
     }
 
@@ -63,7 +61,7 @@ public final class S3Server implements AutoCloseable {
                         "-Dlogback.configurationFile=" + logging,
                         List.of("-cp", classPath.strip(), "org.gaul.s3proxy.Main", "--properties", settings))
                 .start();
-        S3Server server = new S3Server(address, buckets, process);
+        S3Server server = new S3Server(address, process);
         try {
             Eventually.until(() -> "S3Proxy to listen: " + process, server::listens);
         } catch (AssertionError e) {
@@ -88,11 +86,6 @@ public final class S3Server implements AutoCloseable {
                 "AWS_ENDPOINT_URL_S3", "http://" + address + ":" + PORT,
                 "AWS_ACCESS_KEY_ID", KEY,
                 "AWS_SECRET_ACCESS_KEY", SECRET);
-    }
-
-    /// The directory whose files are a bucket's objects.
-    public Path bucket(String name) {
-        return buckets.resolve(name);
     }
 
     @Override
