@@ -10,6 +10,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class ArchiveConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0a280000000000001", "127.0.128.1");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0a280000000000002", "127.0.128.2");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0a280000000000001", SUBNET.address(1));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0a280000000000002", SUBNET.address(2));
 
     @TempDir
     private static Path directory;

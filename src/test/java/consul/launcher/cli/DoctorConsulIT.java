@@ -10,6 +10,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.ServerCertificate;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `doctor` and the log say of real agents that need a person.
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,11 +42,12 @@ final class DoctorConsulIT {
     @TempDir
     private Path directory;
 
+    private final Subnet subnet = Subnet.reserve();
     private final Map<String, String> variables = new TreeMap<>();
 
     @Test
     void namesAServerThatIsMissing() {
-        List<String> addresses = List.of("127.0.179.11", "127.0.179.12", "127.0.179.13");
+        List<String> addresses = subnet.addresses(11, 12, 13);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
             List<LocalAgent> servers =
                     addresses.stream().map(address -> start(cluster, address)).toList();
@@ -63,7 +65,7 @@ final class DoctorConsulIT {
 
     @Test
     void namesTheExpiredCertificateOfAnotherServer() throws IOException {
-        List<String> addresses = List.of("127.0.179.21", "127.0.179.22");
+        List<String> addresses = subnet.addresses(21, 22);
         HeldCertificate authority =
                 new HeldCertificate.Builder().certificateAuthority(0).build();
         HeldCertificate expired =
@@ -82,7 +84,7 @@ final class DoctorConsulIT {
 
     @Test
     void leavesNoErrorInTheLogOfAServerWithTls() {
-        String address = "127.0.179.51";
+        String address = subnet.address(51);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             variables.putAll(ClusterSecrets.certificates(cluster));
             LocalAgent server = start(cluster, address);
@@ -102,7 +104,7 @@ final class DoctorConsulIT {
 
     @Test
     void namesAReachedLimitOfConnections() throws IOException {
-        String address = "127.0.179.61";
+        String address = subnet.address(61);
         variables.put("CONSUL_MAX_CONNS_PER_CLIENT", "10");
         List<Socket> held = new ArrayList<>();
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
@@ -124,7 +126,7 @@ final class DoctorConsulIT {
 
     @Test
     void namesTheLauncherThatKeepsAStartWaiting() throws IOException {
-        String address = "127.0.179.71";
+        String address = subnet.address(71);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             LocalAgent server = start(cluster, address);
             cluster.awaitFormed();
@@ -142,7 +144,7 @@ final class DoctorConsulIT {
 
     @Test
     void namesAKeyringThatHasMissedARotationAndItsRemedyWorks() throws IOException {
-        List<String> addresses = List.of("127.0.179.31", "127.0.179.32");
+        List<String> addresses = subnet.addresses(31, 32);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
             variables.put("CONSUL_ENCRYPT", OLD_KEY);
             LocalAgent early = start(cluster, addresses.getLast());
@@ -166,8 +168,9 @@ final class DoctorConsulIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"127.0.179.41, head", "127.0.179.42, end"})
-    void namesADamagedRaftStoreAndLeavesItAlone(String address, String lostPart) throws IOException {
+    @ValueSource(strings = {"head", "end"})
+    void namesADamagedRaftStoreAndLeavesItAlone(String lostPart) throws IOException {
+        String address = subnet.address(41);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             LocalAgent sound = start(cluster, address);
             cluster.awaitFormed();

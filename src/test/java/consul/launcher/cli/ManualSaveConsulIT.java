@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ManualSaveConsulIT {
 
-    private static final String FIRST = "127.0.194.1";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String FIRST = SUBNET.address(1);
 
     /// The leader adds that server again within a minute.
     private static final String REMOVE_SECOND =
-            "consul operator raft remove-peer -http-addr=" + FIRST + ":8500 -address=127.0.194.2:8300";
+            "consul operator raft remove-peer -http-addr=" + FIRST + ":8500 -address=" + SUBNET.address(2) + ":8300";
 
     /// Without coordinates little is written after a change of the servers, which is also a recovery's last step.
     private static final Map<String, String> VARIABLES = Map.of("CONSUL_LOCAL_CONFIG", """
@@ -38,7 +40,7 @@ final class ManualSaveConsulIT {
             cluster.shell(first, save).exits(0);
             cluster.start(
                     LocalCluster.Entrypoint.SCRIPT,
-                    LocalAgent.Spec.server("i-0ad00000000000002", "127.0.194.2"),
+                    LocalAgent.Spec.server("i-0ad00000000000002", SUBNET.address(2)),
                     VARIABLES,
                     List.of("-server", "-node=second", "-retry-join=" + FIRST));
             first.awaitPeers(2);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 final class MergedClustersConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
     private static final String NO_KEY = ", and no gossip key (CONSUL_ENCRYPT) keeps the clusters apart";
 
     @TempDir
@@ -28,9 +30,9 @@ final class MergedClustersConsulIT {
 
     @Test
     void namesAServerWithARaftOfItsOwnAndTheMissingKey() {
-        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of("127.0.195.11"))) {
-            LocalAgent own = form(cluster, "127.0.195.11").getFirst();
-            LocalAgent other = form(cluster, "127.0.195.12").getFirst();
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(SUBNET.address(11)))) {
+            LocalAgent own = form(cluster, SUBNET.address(11)).getFirst();
+            LocalAgent other = form(cluster, SUBNET.address(12)).getFirst();
             assertFalse(cluster.ask(own, "doctor").exits(0).stdout().contains("another cluster"));
 
             merge(own, other);
@@ -41,10 +43,10 @@ final class MergedClustersConsulIT {
 
     @Test
     void namesTheServersThatOneLeaderHasTakenOverWithTheirData() {
-        List<String> addresses = List.of("127.0.195.21", "127.0.195.22");
+        List<String> addresses = SUBNET.addresses(21, 22);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, addresses)) {
-            List<LocalAgent> own = form(cluster, "127.0.195.21", "127.0.195.22");
-            List<LocalAgent> other = form(cluster, "127.0.195.23", "127.0.195.24");
+            List<LocalAgent> own = form(cluster, SUBNET.address(21), SUBNET.address(22));
+            List<LocalAgent> other = form(cluster, SUBNET.address(23), SUBNET.address(24));
 
             merge(own.getFirst(), other.getFirst());
             LocalCluster.until(

@@ -7,6 +7,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Which agent `plan` and `doctor` describe if they get no arguments.
 final class RunningAgentConsulIT {
-    private static final String ADDRESS = "127.0.217.11";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String ADDRESS = SUBNET.address(11);
     private static final LocalAgent.Spec SPEC = LocalAgent.Spec.client("i-0aa00000000000217", ADDRESS);
 
     @TempDir
@@ -41,7 +43,7 @@ final class RunningAgentConsulIT {
     /// Runs a command where the server can be seen as a process, but not reached, and where its data isn't configured.
     private Running.Finished askFromAnotherNetwork(LocalAgent server, String command) {
         // The address tells this namespace from those of other tests.
-        String ownAddress = "ip addr add 127.0.217.99/32 dev lo && exec \"$@\"";
+        String ownAddress = "ip addr add " + SUBNET.address(99) + "/32 dev lo && exec \"$@\"";
         return Command.of("bin/lib/apart", "sh", "-c", ownAddress, "sh", cluster.launcher(), command)
                 .without("")
                 .with(server.environment())

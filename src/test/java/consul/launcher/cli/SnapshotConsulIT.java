@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `snapshot` with a real server whose ACLs are on.
 final class SnapshotConsulIT {
 
-    private static final String ADDRESS = "127.0.92.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
     private static final String TOKEN = "5e1f0c0a-4c5e-4b7e-9a6b-0d2f3c4b5a69";
 
     @TempDir

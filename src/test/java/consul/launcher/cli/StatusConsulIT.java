@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `status` and the status line, on real servers with and without a leader.
 final class StatusConsulIT {
 
-    private static final List<String> ADDRESSES = List.of("127.0.178.11", "127.0.178.12", "127.0.178.13");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final List<String> ADDRESSES = SUBNET.addresses(11, 12, 13);
 
     @Test
     void showsAHealthyClusterAndThenItsLostQuorum(@TempDir Path directory) {
@@ -54,7 +56,7 @@ final class StatusConsulIT {
 
     @Test
     void findsNothingToDoOnTheOneServerThatIsExpected(@TempDir Path directory) {
-        String address = "127.0.178.21";
+        String address = SUBNET.address(21);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             var spec = LocalAgent.Spec.server("i-0aa00000000000021", address);
             LocalAgent server = cluster.start(spec, Map.of("CONSUL_METADATA", "none"));

@@ -7,6 +7,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class AdoptionConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ad00000000000011", "127.0.77.11");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ad00000000000012", "127.0.77.12");
-    private static final String NAME = "ip-127-0-77-11.eu-central-1.compute.internal";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ad00000000000011", SUBNET.address(11));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ad00000000000012", SUBNET.address(12));
+    private static final String NAME = "ip-10-0-77-11.eu-central-1.compute.internal";
     private static final String BY_TAG = "-retry-join=provider=aws tag_key=Role tag_value=consul region=eu-central-1";
 
     @TempDir
@@ -73,7 +75,8 @@ final class AdoptionConsulIT {
 
             // The volume has moved to an address that another member had.
             Files.writeString(
-                    data("serf/local.snapshot"), "alive: " + NAME + " 10.0.0.1:8301\nalive: other 127.0.77.11:8301\n");
+                    data("serf/local.snapshot"),
+                    "alive: " + NAME + " 10.0.0.1:8301\nalive: other " + SUBNET.address(11) + ":8301\n");
             assertPlans(cluster, fromRaft);
 
             // Only the raft log is left.

@@ -7,19 +7,21 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The launcher finds the API of a real agent, however its address and port are written.
 final class ApiAddressConsulIT {
 
-    private static final String ADDRESS = "127.0.44.1";
-    private static final String TEMPLATE = "{{ printf `127.0.44.%d` 1 }}";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String ADDRESS = SUBNET.address(1);
+    private static final String TEMPLATE = "{{ printf `" + ADDRESS.replaceFirst("1$", "%d") + "` 1 }}";
 
     @TempDir
     private Path directory;
@@ -45,14 +47,18 @@ final class ApiAddressConsulIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    static List<String> configurations() {
+        return List.of(
                 "addresses { http = \"" + TEMPLATE + "\" } ports { http = 0x2135 }",
-                "client_addr = \"\\n127.0.44.1\\t127.0.44.2\\n\" ports { http = 8.501e3 }"
-            })
+                "client_addr = \"\\n" + SUBNET.address(1) + "\\t" + SUBNET.address(2)
+                        + "\\n\" ports { http = 8.501e3 }");
+    }
+
+    @ParameterizedTest
+    @MethodSource("configurations")
     void findsTheAddressAndPortOfTheConfiguration(String hcl) {
-        List<String> flags = List.of("-dev", "-bind=" + ADDRESS, "-client=127.0.44.3", "-data-dir=" + directory);
+        List<String> flags =
+                List.of("-dev", "-bind=" + ADDRESS, "-client=" + SUBNET.address(3), "-data-dir=" + directory);
         try (Running _ = RealConsul.find().command("agent", flags, "-hcl", hcl).start()) {
             Command.launcher("wait", "-timeout", "45s")
                     .with("CONSUL_DATA_DIR", directory)

@@ -29,7 +29,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
     /// `-hcl` is the strongest way to set the number.
     @Test
     void waitsForAStoppedServerAlsoAfterARestartAndThenGetsItsData() {
-        prepare("127.0.50.", 1, "");
+        prepare(1, "");
         LocalAgent old = form(1).getFirst();
         write(old, "old");
         lose(old, "stop");
@@ -57,7 +57,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
 
     @Test
     void treatsACommandThatBeginsWithConsulAlikeAndRestoresIt() throws IOException {
-        prepare("127.0.51.", 1, "");
+        prepare(1, "");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         LocalAgent old = form(1).getFirst();
@@ -96,7 +96,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
     /// Each has another HTTP port, so no launcher reaches the other's API. Its token is of no use either.
     @Test
     void bootstrapsServersThatCanAskEachOtherOnlyByRpc() {
-        prepare("127.0.52.", 2, DENY);
+        prepare(2, DENY);
 
         LocalAgent first = startServer(1);
         startServer(2, "-http-port=8510");
@@ -108,7 +108,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
     /// As before `consul acl bootstrap`. Without a token, the launcher can't read the members.
     @Test
     void bootstrapsWithoutATokenBesideAClientOfTheServersGroup() {
-        prepare("127.0.148.", 1, DENY);
+        prepare(1, DENY);
         launch(2, "servers");
         cluster.start(LocalAgent.Spec.client(instance(2), server(2).address()), variables, "-http-port=8510");
 
@@ -117,7 +117,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
 
     @Test
     void bootstrapsWhereEc2IsDenied() {
-        prepare("127.0.53.", 1, "");
+        prepare(1, "");
         cluster.ec2().command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
 
         LocalAgent server = startServer(1);
@@ -128,8 +128,8 @@ final class BootstrapConsulIT extends WithTaggedServers {
 
     @Test
     void bootstrapsWhereTheLauncherCannotAskItsOwnAgent() {
-        prepare("127.0.144.", 1, "");
-        variables.put("CONSUL_HTTP_ADDR", "127.0.144.1:1");
+        prepare(1, "");
+        variables.put("CONSUL_HTTP_ADDR", subnet.address(1) + ":1");
 
         LocalAgent server = startServer(1);
 

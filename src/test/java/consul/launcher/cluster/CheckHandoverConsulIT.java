@@ -36,7 +36,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
 
     @Test
     void checksKeepTheirStatusThroughBothHandoversOfADeployment() {
-        LocalAgent first = startCluster("127.0.86.11");
+        LocalAgent first = startCluster();
         register(first, "http", "\"HTTP\": \"http://127.0.0.1:1/\", \"Status\": \"passing\", " + RARELY);
         register(first, "tcp", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"warning\", " + RARELY);
         register(first, "grpc", "\"GRPC\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
@@ -53,7 +53,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
 
     @Test
     void aCheckThatWasHandedOverRunsAsRegisteredAndTurnsCritical() throws IOException {
-        LocalAgent first = startCluster("127.0.86.12");
+        LocalAgent first = startCluster();
         var accepted = new AtomicReference<>("POST [a, ${b}]");
         HttpServer application = serve(first, accepted);
         try {
@@ -85,7 +85,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
 
     @Test
     void aCheckThatWasHandedOverIsStoredAsBeforeAndCanBeDeregistered() throws IOException {
-        LocalAgent first = startCluster("127.0.86.13");
+        LocalAgent first = startCluster();
         register(first, "kept", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
         Map<Path, String> stored = storedChecks(first);
         register(first, "gone", "\"TCP\": \"127.0.0.1:1\", \"Status\": \"passing\", " + RARELY);
@@ -102,7 +102,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
 
     @Test
     void aHandoverShowsNoSecretOfACheck() {
-        LocalAgent first = startCluster("127.0.86.14");
+        LocalAgent first = startCluster();
         String http = "\"HTTP\": \"http://127.0.0.1:1/\", " + RARELY;
         register(first, "header", http + ", \"Header\": {\"Authorization\": [\"Bearer sesame\"]}");
         register(first, "body", http + ", \"Body\": \"password=sesame\"");
@@ -114,8 +114,8 @@ final class CheckHandoverConsulIT extends WithSnapshots {
     }
 
     /// Returns the client.
-    private LocalAgent startCluster(String prefix) {
-        prepare(prefix, "");
+    private LocalAgent startCluster() {
+        prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));

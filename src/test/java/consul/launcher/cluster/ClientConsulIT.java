@@ -48,7 +48,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void staysInADeploymentAndServesItsApplicationsToTheEndOfItsInstance() {
-        LocalAgent server = startSecureServer("127.0.86.1");
+        LocalAgent server = startSecureServer();
         variables.put("CONSUL_LEAVE", "with-instance");
         LocalAgent deployed = ready(startClient(CLIENT));
         register(deployed, "web");
@@ -67,7 +67,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void leavesWithItsInstanceThoughAnApplicationNeverDeregisters() {
-        LocalAgent server = startPlainServer("127.0.86.2");
+        LocalAgent server = startPlainServer();
         variables.put("CONSUL_LEAVE", "with-instance");
         variables.put("CONSUL_STOP_TIMEOUT", "14s");
         LocalAgent client = ready(startClient(CLIENT));
@@ -82,7 +82,7 @@ final class ClientConsulIT extends WithSnapshots {
     /// The standby has only the tag, and Consul can't search by it without the task's credentials.
     @Test
     void isTakenOverByAStandbyWhileTheEcsAgentIsDown() {
-        startSecureServer("127.0.86.3");
+        startSecureServer();
         cluster.ec2().command("task", "id=client,network=host");
         variables.put("ECS_CONTAINER_METADATA_URI_V4", cluster.ec2().endpoint("127.0.0.1") + "/ecs/client");
         LocalAgent first = ready(startClient(CLIENT));
@@ -104,7 +104,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void getsItsNodeBackFromAStandbyWithoutALeaveWhileItsInstanceIsDrained() {
-        LocalAgent server = startPlainServer("127.0.86.9");
+        LocalAgent server = startPlainServer();
         variables.put("CONSUL_LEAVE", "with-instance");
         variables.put("CONSUL_STANDBY", "true");
         LocalAgent standby = ready(startClient(CLIENT));
@@ -120,7 +120,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void getsNoServersFromAStandbySoThatAWrongTagStopsItsDeployment() {
-        LocalAgent server = startSecureServer("127.0.86.4");
+        LocalAgent server = startSecureServer();
         variables.put("CONSUL_LEAVE", "with-instance");
         variables.put("CONSUL_STANDBY", "true");
         LocalAgent standby = ready(startClient(CLIENT));
@@ -138,7 +138,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void letsTheLauncherWorkWhileApplicationsHoldAllConnections() throws IOException {
-        prepare("127.0.86.5", "\"limits\": {\"http_max_conns_per_client\": 20}, ");
+        prepare("\"limits\": {\"http_max_conns_per_client\": 20}, ");
         variables.put("CONSUL_SNAPSHOT_INTERVAL", "5s");
         LocalAgent server = ready(startServer(1));
         server.awaitLog("saved snapshot");
@@ -163,7 +163,7 @@ final class ClientConsulIT extends WithSnapshots {
     @Test
     void takesAsManyConnectionsAsItsVariableSays() throws IOException {
         variables.put("CONSUL_MAX_CONNS_PER_CLIENT", "400");
-        LocalAgent server = startPlainServer("127.0.86.6");
+        LocalAgent server = startPlainServer();
 
         holdConnections(server, 250);
 
@@ -172,7 +172,7 @@ final class ClientConsulIT extends WithSnapshots {
 
     @Test
     void believesOnlyTheServersAboutRestoresAndSnapshots() {
-        prepare("127.0.86.7", "");
+        prepare("");
         LocalAgent server = startServer(1);
         server.awaitLog("saved snapshot");
         LocalAgent client = ready(startClient(CLIENT));
@@ -199,7 +199,7 @@ final class ClientConsulIT extends WithSnapshots {
     /// Both servers' addresses stand for the one name that leads to whichever runs.
     @Test
     void joinsAgainWithoutATagWhenAllServersAreReplaced() {
-        LocalAgent old = startPlainServer("127.0.86.8");
+        LocalAgent old = startPlainServer();
         variables.keySet().removeAll(List.of("TAG_KEY", "TAG_VALUE"));
         LocalAgent client = ready(startClient(CLIENT));
 
@@ -214,7 +214,7 @@ final class ClientConsulIT extends WithSnapshots {
     /// The template stands for any entry that only Consul's first join resolves, such as `provider=aws service=ecs`.
     @Test
     void saysThatItIsLostIfNothingCanFindItsServersAgain() {
-        LocalAgent old = startPlainServer("127.0.86.10");
+        LocalAgent old = startPlainServer();
         variables.keySet().removeAll(List.of("TAG_KEY", "TAG_VALUE"));
         String join = "{{ \\\"" + old.spec().address() + "\\\" }}";
         variables.put("CONSUL_LOCAL_CONFIG", "{\"retry_join\": [\"" + join + "\"]}");
@@ -231,14 +231,14 @@ final class ClientConsulIT extends WithSnapshots {
         assertEquals(consul, client.processes("consul"));
     }
 
-    private LocalAgent startPlainServer(String prefix) {
-        prepare(prefix, "");
+    private LocalAgent startPlainServer() {
+        prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");
         return ready(startServer(1));
     }
 
-    private LocalAgent startSecureServer(String prefix) {
-        prepare(prefix, "");
+    private LocalAgent startSecureServer() {
+        prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,11 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(6)
 final class ClusterConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
     private static final List<LocalAgent.Spec> SERVERS = List.of(
-            LocalAgent.Spec.server("i-0bb00000000000011", "127.0.1.11").inZone("eu-central-1a"),
-            LocalAgent.Spec.server("i-0bb00000000000012", "127.0.1.12").inZone("eu-central-1b"),
-            LocalAgent.Spec.server("i-0bb00000000000013", "127.0.1.13").inZone("eu-central-1c"));
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0bb00000000000014", "127.0.1.14");
+            LocalAgent.Spec.server("i-0bb00000000000011", SUBNET.address(11)).inZone("eu-central-1a"),
+            LocalAgent.Spec.server("i-0bb00000000000012", SUBNET.address(12)).inZone("eu-central-1b"),
+            LocalAgent.Spec.server("i-0bb00000000000013", SUBNET.address(13)).inZone("eu-central-1c"));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0bb00000000000014", SUBNET.address(14));
 
     private LocalCluster cluster;
     private LocalAgent client;
@@ -70,10 +72,10 @@ final class ClusterConsulIT {
     @Order(1)
     void electsALeaderThatEverybodyKnows() {
         List<LocalAgent.Member> expected = List.of(
-                new LocalAgent.Member("i-0bb00000000000011", "127.0.1.11:8301", "alive", "server"),
-                new LocalAgent.Member("i-0bb00000000000012", "127.0.1.12:8301", "alive", "server"),
-                new LocalAgent.Member("i-0bb00000000000013", "127.0.1.13:8301", "alive", "server"),
-                new LocalAgent.Member("i-0bb00000000000014", "127.0.1.14:8301", "alive", "client"));
+                new LocalAgent.Member("i-0bb00000000000011", SUBNET.address(11) + ":8301", "alive", "server"),
+                new LocalAgent.Member("i-0bb00000000000012", SUBNET.address(12) + ":8301", "alive", "server"),
+                new LocalAgent.Member("i-0bb00000000000013", SUBNET.address(13) + ":8301", "alive", "server"),
+                new LocalAgent.Member("i-0bb00000000000014", SUBNET.address(14) + ":8301", "alive", "client"));
         // On a busy machine one may be taken for failed for a moment.
         LocalCluster.until(() -> expected + ", not " + client.members(), () -> expected.equals(client.members()));
         cluster.awaitFormed();
@@ -104,12 +106,13 @@ final class ClusterConsulIT {
     @Test
     @Order(3)
     void registersTheClientsOfTwoTasksOnOneInstance() {
-        cluster.ec2().command("launch", "id=i-0bb00000000000016,address=127.0.1.16");
+        cluster.ec2().command("launch", "id=i-0bb00000000000016,address=" + SUBNET.address(16));
         List<LocalAgent> tasks = new ArrayList<>();
         for (int i = 7; i <= 8; i++) {
-            LocalAgent.Spec task = LocalAgent.Spec.client("158d1c8083dd49d6b527399fd6414f5" + i, "127.0.1.1" + i);
+            LocalAgent.Spec task =
+                    LocalAgent.Spec.client("158d1c8083dd49d6b527399fd6414f5" + i, SUBNET.address(10 + i));
             cluster.ec2().command("task", "id=" + task.id() + ",network=awsvpc,address=" + task.address());
-            String metadata = cluster.ec2().endpoint("127.0.1.16");
+            String metadata = cluster.ec2().endpoint(SUBNET.address(16));
             tasks.add(cluster.start(
                     task,
                     Map.of(

@@ -28,7 +28,7 @@ final class DnsCacheConsulIT extends WithSnapshots {
 
     @Test
     void aPreparedQueryFollowsItsService() {
-        prepareWithCache("127.0.211.", "");
+        prepareWithCache("");
         startServer(1);
         LocalAgent client = startClient(3);
         register(client, "192.0.2.1");
@@ -45,10 +45,10 @@ final class DnsCacheConsulIT extends WithSnapshots {
     @Test
     void answersIfTheServersServeNoStreams() {
         boolean hasStreaming = !RealConsul.find().isBefore(1, 10);
-        prepareWithCache("127.0.212.", hasStreaming ? "\"rpc\": {\"enable_streaming\": false}, " : "");
+        prepareWithCache(hasStreaming ? "\"rpc\": {\"enable_streaming\": false}, " : "");
         LocalAgent server = startServer(1);
         // While the client's Consul doesn't run, `wait` would ask another agent of this machine.
-        variables.put("CONSUL_HTTP_ADDR", "127.0.212.3:8500");
+        variables.put("CONSUL_HTTP_ADDR", subnet.address(3) + ":8500");
         LocalAgent client = startClient(3);
         cluster.ask(client, "wait", "--timeout", "3m").exits(0);
         List<ProcessHandle> consulWhenReady = client.processes("consul");
@@ -67,7 +67,7 @@ final class DnsCacheConsulIT extends WithSnapshots {
     /// The restarted server makes the client open new connections, which need a certificate of the restored authority.
     @Test
     void aClientThatStartedBesideTheEmptyClusterGetsACertificateOfTheRestoredOne() {
-        prepareWithCache("127.0.213.", "\"ports\": {\"https\": 8501}, ");
+        prepareWithCache("\"ports\": {\"https\": 8501}, ");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = formWithSnapshot();
@@ -88,8 +88,8 @@ final class DnsCacheConsulIT extends WithSnapshots {
         assertFalse(client.log().contains(RESTART), client::log);
     }
 
-    private void prepareWithCache(String prefix, String configuration) {
-        prepare(prefix, configuration);
+    private void prepareWithCache(String configuration) {
+        prepare(configuration);
         variables.put("CONSUL_STALE_LOOKUPS", "true");
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class LeaderReachConsulIT {
 
-    private static final LocalAgent.Spec LEADER = LocalAgent.Spec.server("i-0ee00000000000011", "127.0.61.11");
-    private static final LocalAgent.Spec FOLLOWER = LocalAgent.Spec.server("i-0ee00000000000012", "127.0.61.12");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec LEADER = LocalAgent.Spec.server("i-0ee00000000000011", SUBNET.address(11));
+    private static final LocalAgent.Spec FOLLOWER = LocalAgent.Spec.server("i-0ee00000000000012", SUBNET.address(12));
 
     @AutoClose
     private LocalCluster cluster;

@@ -11,6 +11,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,12 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class LogConsulIT {
 
-    private static final AtomicInteger HOSTS = new AtomicInteger(10);
     private static final String FAST = "\"performance\": {\"raft_multiplier\": 1},";
     private static final String WRONG_TAG = "no running instance carries Role=Consul: correct TAG_KEY and TAG_VALUE";
     private static final String DENIED = "the EC2 API denies ec2:DescribeInstances";
 
-    private final String address = "127.0.87." + HOSTS.incrementAndGet();
+    private final String address = Subnet.reserve().address(11);
     private final LocalAgent.Spec server = LocalAgent.Spec.server("i-0ee00000000000087", address);
     private final LocalAgent.Spec client = LocalAgent.Spec.client("i-0ee00000000000087", address);
 

@@ -30,7 +30,7 @@ final class LookupsConsulIT extends WithTaggedServers {
 
     @Test
     void keepsEveryInstanceInDnsWhileCallersAskAtOnce() {
-        prepare("127.0.187.", 1, "");
+        prepare(1, "");
         variables.put("CONSUL_STALE_LOOKUPS", "true");
         LocalAgent agent = startServer(1);
         registerInstances(agent);
@@ -47,7 +47,7 @@ final class LookupsConsulIT extends WithTaggedServers {
 
     @Test
     void aRestartedFollowerKnowsTheServicesFromItsFirstAnswerOn() {
-        prepare("127.0.188.", 3, "");
+        prepare(3, "");
         variables.put("CONSUL_STALE_LOOKUPS", "true");
         List<LocalAgent> servers = new ArrayList<>(form(3));
         servers.sort(Comparator.comparing(LookupsConsulIT::leads));

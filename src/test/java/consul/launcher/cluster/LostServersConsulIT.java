@@ -21,7 +21,7 @@ final class LostServersConsulIT extends WithSnapshots {
 
     @Test
     void namesTheLossOfAllServersAndWorksAgainAfterTheRestore() {
-        prepare("127.0.143.", "");
+        prepare("");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = startServer(1);

@@ -27,7 +27,7 @@ final class MemoryLimitConsulIT extends WithTaggedServers {
 
     @Test
     void formsAClusterAndLosesItsQuorumWithoutAnOperator() throws IOException {
-        prepare("127.0.226.", 3, "");
+        prepare(3, "");
         variables.keySet().removeIf(name -> name.startsWith("CONSUL_QUORUM_RECOVERY"));
         Path limited = limitedLauncher();
         List<LocalAgent> servers = new ArrayList<>();
@@ -63,7 +63,7 @@ final class MemoryLimitConsulIT extends WithTaggedServers {
     /// beside it, the client would be joined after its start.
     @Test
     void passesTheServersAtTheStartWhereConsulCannotSearch() throws IOException {
-        prepare("127.0.227.", 1, "");
+        prepare(1, "");
         form(1);
         Path consul = script(cluster.share("bin").resolve("consul"), """
                 [ "$1" != version ] || exec echo 'Consul v1.22.0'
@@ -73,22 +73,22 @@ final class MemoryLimitConsulIT extends WithTaggedServers {
         variables.put("PATH", consul.getParent() + ":" + System.getenv("PATH"));
         variables.put("CONSUL_LOCAL_CONFIG", "");
         variables.put("CONSUL_STALE_LOOKUPS", "false");
-        LocalAgent.Spec spec = LocalAgent.Spec.client(instance(9), "127.0.227.9");
+        LocalAgent.Spec spec = LocalAgent.Spec.client(instance(9), subnet.address(9));
         cluster.useLauncher(spec, limitedLauncher());
 
         LocalAgent client = cluster.start(spec, variables);
 
         awaitReady(client);
-        assertTrue(client.log().contains("flag -retry-join 127.0.227.1"), client::log);
+        assertTrue(client.log().contains("flag -retry-join " + subnet.address(1)), client::log);
     }
 
     /// The client joins the first server's address, so only a search by tag leads it to the second.
     @Tag("slow")
     @Test
     void findsTheServersOfAClientAgainWithAnOperatorThatEndsAfterEachSearch() throws IOException {
-        prepare("127.0.229.", 1, "");
+        prepare(1, "");
         LocalAgent lost = form(1).getFirst();
-        LocalAgent.Spec spec = LocalAgent.Spec.client(instance(9), "127.0.229.9");
+        LocalAgent.Spec spec = LocalAgent.Spec.client(instance(9), subnet.address(9));
         cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address());
         cluster.useLauncher(spec, limitedLauncher());
         LocalAgent client = cluster.start(spec, variables);

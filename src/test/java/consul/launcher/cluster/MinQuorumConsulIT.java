@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,11 @@ final class MinQuorumConsulIT {
     private LocalCluster cluster;
 
     private final Map<String, String> variables = new TreeMap<>();
-    private String network = "";
+    private final Subnet subnet = Subnet.reserve();
 
     @Test
     void electsALeaderWhenASilentServerReturnsAfterAnotherWasLostAndThenReplacesTheLostOne() {
-        List<LocalAgent> servers = form("127.0.140.1", 3, "");
+        List<LocalAgent> servers = form(3, "");
         LocalAgent stays = servers.get(0);
         LocalAgent lost = servers.get(1);
         LocalAgent silent = servers.get(2);
@@ -70,7 +71,7 @@ final class MinQuorumConsulIT {
 
     @Test
     void letsTwoOfFiveServersLeaveAndDoctorGivesTheCommandForThree() {
-        List<LocalAgent> servers = form("127.0.140.2", 5, "");
+        List<LocalAgent> servers = form(5, "");
         LocalAgent stays = servers.getFirst();
         assertTrue(settings(stays).contains("\"MinQuorum\":5"), settings(stays));
 
@@ -84,8 +85,7 @@ final class MinQuorumConsulIT {
 
     @Test
     void keepsTheUsersOtherAutopilotSettingsAndDoctorRaisesAnEarlierClustersValue() {
-        LocalAgent server =
-                form("127.0.140.3", 3, "\"max_trailing_logs\": 999, ").getFirst();
+        LocalAgent server = form(3, "\"max_trailing_logs\": 999, ").getFirst();
         assertTrue(settings(server).contains("\"MaxTrailingLogs\":999,\"MinQuorum\":3"), settings(server));
 
         runConsul(server, "operator autopilot set-config -min-quorum=0");
@@ -95,7 +95,7 @@ final class MinQuorumConsulIT {
 
     @Test
     void hasStatusGiveTheCommandIfThreeServersKeepTheValueOfFive() {
-        LocalAgent server = form("127.1.13.", 3, "").getFirst();
+        LocalAgent server = form(3, "").getFirst();
         runConsul(server, "operator autopilot set-config -min-quorum=5");
 
         String said = LocalCluster.value(
@@ -129,8 +129,7 @@ final class MinQuorumConsulIT {
     }
 
     /// @param autopilot members of that block of Consul's configuration, each with a comma behind it
-    private List<LocalAgent> form(String prefix, int size, String autopilot) {
-        network = prefix;
+    private List<LocalAgent> form(int size, String autopilot) {
         cluster = LocalCluster.ofBuiltLauncher(
                 directory,
                 IntStream.rangeClosed(1, size).mapToObj(this::address).toList());
@@ -150,7 +149,7 @@ final class MinQuorumConsulIT {
     }
 
     private String address(int number) {
-        return network + number;
+        return subnet.address(number);
     }
 
     private static String settings(LocalAgent server) {

@@ -20,7 +20,7 @@ final class NodeIdMarkConsulIT extends WithTaggedServers {
 
     @Test
     void knowsItWhileANewServerRuns() {
-        prepare("127.80.1.", 3, "");
+        prepare(3, "");
 
         LocalAgent server = startServer(1);
 
@@ -30,7 +30,7 @@ final class NodeIdMarkConsulIT extends WithTaggedServers {
 
     @Test
     void knowsItIfTheFirstStartFails() throws IOException {
-        prepare("127.80.2.", 3, "");
+        prepare(3, "");
         try (var _ = new ServerSocket(8300, 1, InetAddress.ofLiteral(server(1).address()))) {
             LocalAgent server = startServer(1);
             server.process().await();
@@ -41,7 +41,7 @@ final class NodeIdMarkConsulIT extends WithTaggedServers {
 
     @Test
     void doesNotKnowItOfAnIdThatComesFromTheHost() throws IOException {
-        prepare("127.80.3.", 3, "");
+        prepare(3, "");
         LocalAgent server = startServer(1, "-disable-host-node-id=false");
         LocalCluster.until(server::logTail, server::answers);
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class OwnAgentConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", "127.0.3.61");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", SUBNET.address(61));
 
     @TempDir
     private Path directory;
@@ -58,7 +60,7 @@ final class OwnAgentConsulIT {
     /// A client that finds no server logs an error with each question for the leader.
     @Test
     void addsNoLineToTheLogOfAClientThatFindsNoServer() {
-        LocalAgent client = cluster.start(LocalAgent.Spec.client("i-0dd00000000000063", "127.0.3.63"));
+        LocalAgent client = cluster.start(LocalAgent.Spec.client("i-0dd00000000000063", SUBNET.address(63)));
         LocalCluster.until(
                 "some lines of its own", () -> client.log().split("failed to sync remote state", -1).length > 2);
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -19,10 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class PlannedStopConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
     private static final List<LocalAgent.Spec> SERVERS = List.of(
-            LocalAgent.Spec.server("i-0ee00000000000021", "127.0.62.21"),
-            LocalAgent.Spec.server("i-0ee00000000000022", "127.0.62.22"),
-            LocalAgent.Spec.server("i-0ee00000000000023", "127.0.62.23"));
+            LocalAgent.Spec.server("i-0ee00000000000021", SUBNET.address(21)),
+            LocalAgent.Spec.server("i-0ee00000000000022", SUBNET.address(22)),
+            LocalAgent.Spec.server("i-0ee00000000000023", SUBNET.address(23)));
 
     @AutoClose
     private LocalCluster cluster;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 final class RaftStoresConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
+
     @TempDir
     private Path directory;
 
@@ -38,7 +41,7 @@ final class RaftStoresConsulIT {
 
     @Test
     void refusesAnEmptyBoltFileBesideTheLogAndItsRemedyKeepsTheWrites() throws IOException {
-        LocalAgent server = serverWithWal("127.0.141.1");
+        LocalAgent server = serverWithWal(SUBNET.address(1));
         Files.copy(boltFileOfOlderConsul(/* withLeader= */ false), bolt(server));
         byte[] empty = Files.readAllBytes(bolt(server));
 
@@ -56,7 +59,7 @@ final class RaftStoresConsulIT {
 
     @Test
     void refusesAConsulThatWouldIgnoreTheLog() throws IOException {
-        LocalAgent server = serverWithWal("127.0.141.2");
+        LocalAgent server = serverWithWal(SUBNET.address(2));
 
         requireRefusal(start(asOlderConsul()), "would ignore the log", asOlderConsul());
 
@@ -65,7 +68,7 @@ final class RaftStoresConsulIT {
 
     @Test
     void refusesTwoLogsOnTheOnlyServerAndWarnsOfThemInACluster() throws IOException {
-        LocalAgent server = serverWithWal("127.0.141.3");
+        LocalAgent server = serverWithWal(SUBNET.address(3));
         Files.copy(boltFileOfOlderConsul(/* withLeader= */ true), bolt(server));
 
         requireRefusal(start(), "hold a raft log");

@@ -7,6 +7,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// so each answer is the JVM's own.
 final class ReadyConsulIT {
 
-    private static final String ADDRESS = "127.0.3.21";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String ADDRESS = SUBNET.address(21);
     private static final Map<String, String> HERE = Map.of("CONSUL_HTTP_ADDR", ADDRESS + ":8500");
 
     private final RealConsul consul = RealConsul.find();
@@ -36,11 +38,11 @@ final class ReadyConsulIT {
     /// Held in the first moments of its start, and later as one that is out of memory or whose disk hangs.
     @Test
     void isNotReadyWhenTheAgentHangs() {
-        assertNotReady("no answer from http://127.0.3.21:8500", ready());
+        assertNotReady("no answer from http://" + ADDRESS + ":8500", ready());
         Running agent = agent("server", ADDRESS, "-dev");
         for (int i = 0; i < 2; i++) {
             agent.signal("STOP");
-            assertNotReady("no answer from http://127.0.3.21:8500", ready());
+            assertNotReady("no answer from http://" + ADDRESS + ":8500", ready());
             agent.signal("CONT");
             awaitReady();
         }
@@ -61,9 +63,9 @@ final class ReadyConsulIT {
         awaitReady();
         // Autopilot looks every 10 s for the servers that are stable.
         await(HERE, "ready", "--voter");
-        Running client = agent("client", "127.0.3.22", "-retry-join=" + ADDRESS, "-retry-interval=1s");
+        Running client = agent("client", SUBNET.address(22), "-retry-join=" + ADDRESS, "-retry-interval=1s");
         assertTrue(client.isAlive());
-        Map<String, String> environment = Map.of("CONSUL_HTTP_ADDR", "127.0.3.22:8500");
+        Map<String, String> environment = Map.of("CONSUL_HTTP_ADDR", SUBNET.address(22) + ":8500");
         await(environment, "ready");
 
         assertNotReady("not a server in the raft configuration", ask(environment, "ready", "--voter"));

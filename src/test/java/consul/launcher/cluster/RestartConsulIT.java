@@ -32,7 +32,7 @@ final class RestartConsulIT extends WithSnapshots {
 
     @Test
     void aHungClientComesBackWithItsServicesAndFindsTheServerThatRunsNow() throws IOException {
-        prepareWithTag("127.0.190.");
+        prepareWithTag();
         LocalAgent lost = startServer(1);
         LocalCluster.until(lost::logTail, lost::isReady);
         LocalAgent client = startClient(3);
@@ -53,7 +53,7 @@ final class RestartConsulIT extends WithSnapshots {
 
     @Test
     void aServerThatBootstrapsGetsTheMembersAndTheSecretsOfThatMoment() throws IOException {
-        prepareWithTag("127.0.191.");
+        prepareWithTag();
         Path file =
                 Files.writeString(directory.resolve("token"), UUID.randomUUID().toString());
         variables.put("CONSUL_ACL_DEFAULT_ON_SERVERS", "true");
@@ -79,7 +79,7 @@ final class RestartConsulIT extends WithSnapshots {
 
     @Test
     void aClientThatStartsWhileEc2ThrottlesFindsTheServerAfterwards() throws IOException {
-        prepareWithTls("127.0.214.");
+        prepareWithTls();
         LocalAgent server = startServer(1);
         LocalCluster.until(server::logTail, server::isReady);
         cluster.ec2().command("fault", "api=ec2,code=RequestLimitExceeded,times=-1");
@@ -93,7 +93,7 @@ final class RestartConsulIT extends WithSnapshots {
 
     @Test
     void aClientThatStartsWhileNoServersInstanceRunsFindsTheFirstOne() throws IOException {
-        prepareWithTls("127.0.215.");
+        prepareWithTls();
         LocalAgent client = startClient(3);
         client.awaitLog("no running instance carries");
 
@@ -105,10 +105,10 @@ final class RestartConsulIT extends WithSnapshots {
     /// The warning comes a minute after the start, and so after the time for the first search.
     @Test
     void aClientWithItsCertificateIsLeftAloneIfTheLauncherMissesItsApi() throws IOException {
-        prepareWithTls("127.0.216.");
+        prepareWithTls();
         LocalAgent server = startServer(1);
         LocalCluster.until(server::logTail, server::isReady);
-        variables.put("CONSUL_HTTP_ADDR", "127.0.216.3:1");
+        variables.put("CONSUL_HTTP_ADDR", subnet.address(3) + ":1");
         variables.put("CONSUL_RETRY_JOIN", server.spec().address());
         LocalAgent client = startClient(3);
 
@@ -119,15 +119,15 @@ final class RestartConsulIT extends WithSnapshots {
     }
 
     /// Before Consul 1.22 the launcher sees no obstacle to Consul's search, which fails at the tests' proxy.
-    private void prepareWithTls(String prefix) throws IOException {
-        prepare(prefix, "");
+    private void prepareWithTls() throws IOException {
+        prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
         variables.putAll(ClusterSecrets.certificates(cluster));
     }
 
-    private void prepareWithTag(String prefix) throws IOException {
-        prepare(prefix, "");
+    private void prepareWithTag() throws IOException {
+        prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
         variables.putAll(ClusterSecrets.tokens());

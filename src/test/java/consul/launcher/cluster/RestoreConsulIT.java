@@ -26,7 +26,7 @@ final class RestoreConsulIT extends WithSnapshots {
 
     @Test
     void keepsApplicationsAtASecureClientWaitingAndTheClientHealthy() {
-        prepare("127.0.80.", "");
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         variables.putAll(ClusterSecrets.tokens());
         variables.put("CONSUL_ACL_POLICY", "deny");
@@ -63,7 +63,7 @@ final class RestoreConsulIT extends WithSnapshots {
 
     @Test
     void savesWhatApplicationsWroteAndRestoresOverItIfToldTo() {
-        prepare("127.0.81.", "");
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         variables.put("CONSUL_SNAPSHOT_OVERWRITE", "true");
         LocalAgent lost = formWithSnapshot();
@@ -87,7 +87,7 @@ final class RestoreConsulIT extends WithSnapshots {
     /// The store names the instance, but its server has lost the data.
     @Test
     void keepsWhatApplicationsWroteByDefaultAndTurnsTheCheckCritical() throws IOException {
-        prepare("127.0.82.", "");
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         LocalAgent lost = formWithSnapshot();
         lost.kill();
@@ -106,7 +106,7 @@ final class RestoreConsulIT extends WithSnapshots {
 
     @Test
     void restoresOverTheConfigEntriesThatConsulBootstraps() {
-        prepare("127.0.83.", """
+        prepare("""
                 "config_entries": {"bootstrap": [{"kind": "service-defaults", "name": "web", "protocol": "http"}]},
                 """);
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");

@@ -31,7 +31,7 @@ final class RestoredIndexConsulIT extends WithSnapshots {
 
     @Test
     void risesWithin32BitsAtEachRestoreOfASnapshotThatIsADayOld() throws IOException {
-        LocalAgent first = form("127.1.10.", "auto");
+        LocalAgent first = form("auto");
         backdateSnapshot(Duration.ofDays(1));
         long seen = nextIndex(first);
 
@@ -54,7 +54,7 @@ final class RestoredIndexConsulIT extends WithSnapshots {
 
     @Test
     void staysWithin32BitsIfAClientRestoresAnOldSnapshotIntoTheClusterThatTookIt() throws IOException {
-        LocalAgent server = form("127.1.11.", "advise");
+        LocalAgent server = form("advise");
         SnapshotName snapshot = backdateSnapshot(Duration.ofDays(40));
         LocalAgent client = startClient(3);
         long seen = nextIndex(client);
@@ -72,7 +72,7 @@ final class RestoredIndexConsulIT extends WithSnapshots {
 
     @Test
     void goesOnRisingBeyond32BitsAndWarns() throws IOException {
-        LocalAgent first = form("127.1.12.", "auto");
+        LocalAgent first = form("auto");
         String raised = "20260101T000000Z_dc1_" + RAISED_INDEX + "_1.8.7_0123456789abcdef.snap";
         Files.createFile(store().resolve(raised));
 
@@ -88,8 +88,8 @@ final class RestoredIndexConsulIT extends WithSnapshots {
     }
 
     /// The cluster takes one snapshot, and no other is due during the test.
-    private LocalAgent form(String prefix, String restoreMode) {
-        prepare(prefix, "");
+    private LocalAgent form(String restoreMode) {
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_RESTORE", restoreMode);
         variables.put("CONSUL_SNAPSHOT_INTERVAL", "1200h");
         LocalAgent server = startServer(1);

@@ -31,7 +31,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
     @Test
     void endsEverySessionAndRaisesTheIndexAtEachRestore() throws IOException, InterruptedException {
-        prepare("127.0.181.", "");
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         LocalAgent lost = startServer(1);
         lost.awaitLog("saved snapshot");
@@ -60,7 +60,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
     @Test
     void refreshesTheNamesThatAClientHadCachedWhenTheNewClusterDidNotKnowItsToken() {
-        prepare("127.0.182.", "");
+        prepare("");
         variables.putAll(ClusterSecrets.tokens());
         variables.put("CONSUL_ACL_POLICY", "deny");
         variables.put("CONSUL_STALE_LOOKUPS", "true");
@@ -86,7 +86,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
     @Test
     void refreshesTheNamesThatAClientWithoutStreamingHadCachedWhenNothingIsRestored() {
         String noStreaming = hasStreaming() ? "\"use_streaming_backend\": false, " : "";
-        prepare("127.0.189.", noStreaming + "\"dns_config\": {\"use_cache\": true}, ");
+        prepare(noStreaming + "\"dns_config\": {\"use_cache\": true}, ");
         variables.remove("CONSUL_SNAPSHOT_URL");
         LocalAgent lost = startServer(1);
         LocalAgent client = startClient(3);
@@ -103,7 +103,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
     @Test
     void savesTheOnlyVotersStateAtItsTerminationNoticeAndAgainAtItsStop() {
-        prepare("127.0.183.", "");
+        prepare("");
         variables.put("CONSUL_STOP_TIMEOUT", "2m");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
         LocalAgent lost = startServer(1);

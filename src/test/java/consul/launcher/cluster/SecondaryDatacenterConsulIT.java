@@ -9,6 +9,7 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,11 +48,11 @@ final class SecondaryDatacenterConsulIT {
     /// Of the secondary's servers, beside the primary's tokens.
     private final Map<String, String> variables = new TreeMap<>(Map.of(REPLICATION, management, RECOVERY, "off"));
 
-    private String network = "";
+    private final Subnet subnet = Subnet.reserve();
 
     @Test
     void writesNoAclAndNamesATokenThatThePrimaryLacks() {
-        LocalAgent primary = startPrimary("127.0.36.");
+        LocalAgent primary = startPrimary();
         String acls = aclsOf(primary);
         variables.put(AGENT, UUID.randomUUID().toString());
 
@@ -68,7 +69,7 @@ final class SecondaryDatacenterConsulIT {
 
     @Test
     void isRestoredOverWhatItHasReplicatedAndRestartsBesideThePrimarysShorterLog() throws IOException {
-        LocalAgent primary = startPrimary("127.0.37.");
+        LocalAgent primary = startPrimary();
         put(primary, "/v1/acl/policy", "{\"Name\": \"of-a-user\"}");
         put(primary, "/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"web\"}");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
@@ -108,7 +109,7 @@ final class SecondaryDatacenterConsulIT {
     /// With another agent token it can't read the primary's `/v1/agent/self`.
     @Test
     void bootstrapsBesideAServerOfThePrimaryThatRefusesItsToken() {
-        startPrimary("127.0.38.");
+        startPrimary();
         variables.put(AGENT, UUID.randomUUID().toString());
         variables.put(RECOVERY, "advise");
 
@@ -120,9 +121,8 @@ final class SecondaryDatacenterConsulIT {
         assertFalse(secondary.log().contains(mistake), secondary::logTail);
     }
 
-    private LocalAgent startPrimary(String prefix) {
-        network = prefix;
-        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1));
+    private LocalAgent startPrimary() {
+        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(1)));
         cluster.useToken(management);
         LocalAgent primary = start(1, "", Map.of("CONSUL_ACL_DEFAULT_KV_READ", "config/", RECOVERY, "off"));
         primary.awaitLog("created the token of " + AGENT);
@@ -133,17 +133,17 @@ final class SecondaryDatacenterConsulIT {
         String configuration = """
                 "datacenter": "dc2", "primary_datacenter": "dc1", "acl": {"enable_token_replication": true},
                 "retry_join_wan": ["%s"], "retry_interval_wan": "1s",
-                """.formatted(network + 1);
+                """.formatted(subnet.address(1));
         return start(number, configuration, variables);
     }
 
     private LocalAgent start(int number, String configuration, Map<String, String> own) {
         String quickElection = "\"performance\": {\"raft_multiplier\": 1}, ";
-        Map<String, String> all = cluster.variables(configuration + quickElection, List.of(network + number));
-        all.put("CONSUL_HTTP_ADDR", network + number + ":8500");
+        Map<String, String> all = cluster.variables(configuration + quickElection, List.of(subnet.address(number)));
+        all.put("CONSUL_HTTP_ADDR", subnet.address(number) + ":8500");
         all.putAll(tokens);
         all.putAll(own);
-        return cluster.start(LocalAgent.Spec.server("i-0dc0000000000000" + number, network + number), all);
+        return cluster.start(LocalAgent.Spec.server("i-0dc0000000000000" + number, subnet.address(number)), all);
     }
 
     /// Each entry has the hash of its content, and the index of its last change.

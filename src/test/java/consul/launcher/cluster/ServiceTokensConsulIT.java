@@ -9,6 +9,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Dns;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +40,12 @@ final class ServiceTokensConsulIT {
 
     private final Map<String, String> variables = new TreeMap<>(ClusterSecrets.tokens());
 
+    private final Subnet subnet = Subnet.reserve();
+
     @Test
     void followARotatedDefaultTokenAfterARestartAndAfterHup() throws IOException {
         variables.remove(DEFAULT);
-        LocalAgent server = startServer("127.0.76.1");
+        LocalAgent server = startServer(subnet.address(1));
         server.awaitLog("created the token of CONSUL_ACL_AGENT_TOKEN");
         assertEquals(200, server.put("/v1/acl/policy", """
                 {"Name": "services", "Rules": "service_prefix \\"\\" { policy = \\"write\\" }"}"""));
@@ -50,7 +53,7 @@ final class ServiceTokensConsulIT {
         String own = createToken(server);
         Path file = Files.writeString(directory.resolve("default.token"), first);
         variables.put(DEFAULT + "_FILE", file.toString());
-        LocalAgent client = startClient("127.0.76.2");
+        LocalAgent client = startClient(subnet.address(2));
         register(client.as(""), "plain");
         register(client.as(own), "own");
 
@@ -58,7 +61,7 @@ final class ServiceTokensConsulIT {
         String second = createToken(server);
         Files.writeString(file, second);
         deleteToken(server, first);
-        client = startClient("127.0.76.2");
+        client = startClient(subnet.address(2));
         awaitChange(client, server, "plain", "pass");
 
         register(client.as(""), "later");
@@ -76,7 +79,7 @@ final class ServiceTokensConsulIT {
     @Test
     void stayRightAtAServerThatUsesTheDefaultToken() {
         variables.put("CONSUL_ACL_POLICY", "allow");
-        LocalAgent before = startServer("127.0.78.1");
+        LocalAgent before = startServer(subnet.address(1));
         register(before.as(""), "web");
         awaitDoctor(before, "the catalog gets no change of [web]");
         awaitDoctor(before, "its DNS finds nothing");
@@ -85,7 +88,7 @@ final class ServiceTokensConsulIT {
 
         variables.put("CONSUL_ACL_POLICY", "deny");
         variables.put("CONSUL_ACL_DEFAULT_ON_SERVERS", "true");
-        LocalAgent after = startServer("127.0.78.1");
+        LocalAgent after = startServer(subnet.address(1));
 
         awaitChange(after, after, "web", "pass");
         LocalCluster.until("DNS to find it", () -> Dns.resolve("web", after).isPresent());

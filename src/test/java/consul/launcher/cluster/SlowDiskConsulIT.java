@@ -8,6 +8,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 final class SlowDiskConsulIT {
 
-    private static final List<String> ADDRESSES = List.of("127.1.20.1", "127.1.20.2", "127.1.20.3");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final List<String> ADDRESSES = SUBNET.addresses(1, 2, 3);
     private static final String SYNCS = "fsync,fdatasync";
 
     @Test

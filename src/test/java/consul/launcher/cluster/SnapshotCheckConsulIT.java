@@ -18,7 +18,7 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
     /// With three servers, since of two the one that stays has no majority if the other leaves during an election.
     @Test
     void staysCriticalWhenTheStoreIsBrokenAndTheLeaderChanges() throws IOException {
-        prepare("127.0.84.", "\"autopilot\": {\"server_stabilization_time\": \"1s\"}, ");
+        prepare("\"autopilot\": {\"server_stabilization_time\": \"1s\"}, ");
         variables.put("CONSUL_SNAPSHOT_INTERVAL", "5s");
         LocalAgent first = startServer(1);
         first.awaitLog("saved snapshot");
@@ -38,7 +38,7 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
 
     @Test
     void passesSoonAfterARestoreByHand() {
-        prepare("127.0.84.2", "");
+        prepare("");
         lose(formWithSnapshot(), "terminate");
         LocalAgent server = startServer(2);
         awaitCheck(server, "critical", "By hand: consul-launcher snapshot restore");
@@ -50,7 +50,7 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
 
     @Test
     void isCriticalWhereAWrongVariableKeepsEveryOperatorFromRunning() {
-        prepare("127.0.84.1", "");
+        prepare("");
         variables.put("CONSUL_SNAPSHOT_URL", "/backups");
 
         awaitCheck(startServer(1), "critical", "no round of snapshots has ended");

@@ -8,6 +8,7 @@ import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.SmallDisk;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class SnapshotRoomConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ee00000000000221", "127.0.221.1");
+    private static final LocalAgent.Spec SERVER =
+            LocalAgent.Spec.server("i-0ee00000000000221", Subnet.reserve().address(1));
 
     private static final int MIB = 1 << 20;
 

@@ -27,7 +27,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
 
     @Test
     void recoversBesideAClientWithTheTagAndNamesAnInstanceThatWouldBlock() {
-        prepare("127.0.145.", 2, "");
+        prepare(2, "");
         launch(4, "clients");
         cluster.start(LocalAgent.Spec.client(instance(4), server(4).address()), variables, "-http-port=8510");
         List<LocalAgent> servers = form(2);
@@ -53,7 +53,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
     @Tag("slow")
     @Test
     void namesASnapshotThatIsNewerThanItsLogAndLeavesTheChoiceToYou() {
-        prepare("127.0.146.", 3, "");
+        prepare(3, "");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
         List<LocalAgent> servers = form(3);
         LocalCluster.until(
@@ -92,7 +92,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
     @Tag("slow")
     @Test
     void isNeverReadyOnceItHasFollowedTheLeaderOfAnotherCluster() {
-        prepare("127.0.147.", 2, "");
+        prepare(2, "");
         // With quick elections Consul 1.8 would depose the other leader again and again.
         LocalAgent survivor = startServer(1, "-hcl=performance { raft_multiplier = 10 }");
         LocalAgent lost = startServer(2);

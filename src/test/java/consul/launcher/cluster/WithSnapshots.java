@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,21 +29,21 @@ abstract class WithSnapshots {
     /// Of each agent that is started from now on.
     final Map<String, String> variables = new TreeMap<>();
 
-    private String network = "";
+    final Subnet subnet = Subnet.reserve();
 
-    /// @param prefix an address without its last number; servers have 1 and 2 there
+    /// Prepares a cluster whose servers have the numbers 1 and 2.
+    ///
     /// @param configuration members of Consul's configuration, each with a comma behind it
-    void prepare(String prefix, String configuration) {
-        network = prefix;
-        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1));
+    void prepare(String configuration) {
+        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(1)));
         String quickElection = "\"performance\": {\"raft_multiplier\": 1}, ";
-        variables.putAll(cluster.variables(configuration + quickElection, List.of(network + 1, network + 2)));
+        variables.putAll(cluster.variables(configuration + quickElection, subnet.addresses(1, 2)));
         variables.put("CONSUL_QUORUM_RECOVERY", "off");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
     }
 
     LocalAgent startServer(int number) {
-        return cluster.start(LocalAgent.Spec.server(instance(number), network + number), variables);
+        return cluster.start(LocalAgent.Spec.server(instance(number), subnet.address(number)), variables);
     }
 
     /// It has no variable for snapshots, and no tag, since it is no server.
@@ -50,8 +51,8 @@ abstract class WithSnapshots {
         Map<String, String> ofClient = new TreeMap<>(variables);
         ofClient.keySet().removeIf(name -> name.startsWith("CONSUL_SNAPSHOT_"));
         ofClient.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
-        cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + network + number);
-        return cluster.start(LocalAgent.Spec.client(instance(number), network + number), ofClient);
+        cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + subnet.address(number));
+        return cluster.start(LocalAgent.Spec.client(instance(number), subnet.address(number)), ofClient);
     }
 
     private static String instance(int number) {

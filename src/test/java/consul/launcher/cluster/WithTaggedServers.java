@@ -2,6 +2,7 @@ package consul.launcher.cluster;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,12 @@ abstract class WithTaggedServers {
     /// Of each agent that is started from now on.
     final Map<String, String> variables = new TreeMap<>();
 
-    private String network = "";
+    final Subnet subnet = Subnet.reserve();
 
-    /// @param prefix an address without its last number; agents join the numbers 1 to 3 there
+    /// Prepares a cluster whose agents join the numbers 1 to 3.
+    ///
     /// @param configuration members of Consul's configuration, each with a comma behind it
-    void prepare(String prefix, int size, String configuration) {
-        network = prefix;
+    void prepare(int size, String configuration) {
         cluster = LocalCluster.ofBuiltLauncher(directory, addresses(size));
         String quickElection = "\"performance\": {\"raft_multiplier\": 1}, ";
         variables.putAll(cluster.variables(configuration + quickElection, addresses(3)));
@@ -39,9 +40,7 @@ abstract class WithTaggedServers {
     }
 
     private List<String> addresses(int count) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> network + number)
-                .toList();
+        return IntStream.rangeClosed(1, count).mapToObj(subnet::address).toList();
     }
 
     static String instance(int number) {
@@ -49,14 +48,14 @@ abstract class WithTaggedServers {
     }
 
     LocalAgent.Spec server(int number) {
-        return LocalAgent.Spec.server(instance(number), network + number);
+        return LocalAgent.Spec.server(instance(number), subnet.address(number));
     }
 
     /// Launches an instance with the servers' tag, unless it is there already.
     void launch(int number, String group) {
         if (!cluster.ec2().has(instance(number))) {
             String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=" + group;
-            cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + network + number + tags);
+            cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + subnet.address(number) + tags);
         }
     }
 

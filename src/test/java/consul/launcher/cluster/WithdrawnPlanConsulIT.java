@@ -21,7 +21,7 @@ final class WithdrawnPlanConsulIT extends WithTaggedServers {
 
     @Test
     void appliesTheSamePlanOnceTheNewServerAnswers() {
-        prepare("127.1.14.", 2, "");
+        prepare(2, "");
         variables.put("CONSUL_QUORUM_RECOVERY", "advise");
         List<LocalAgent> servers = form(2);
         LocalAgent survivor = servers.getFirst();

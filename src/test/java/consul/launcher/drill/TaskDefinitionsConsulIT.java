@@ -9,6 +9,7 @@ import consul.launcher.testkit.Dns;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,13 +42,13 @@ final class TaskDefinitionsConsulIT {
     @SuppressWarnings("NullAway.Init") // each test forms it on addresses of its own
     private LocalCluster cluster;
 
-    private String subnet = "";
+    private final Subnet subnet = Subnet.reserve();
     private List<String> addresses = List.of();
     private final Map<String, String> secrets = new TreeMap<>();
 
     @Test
     void admitOnlyAServerThatVotes() {
-        List<LocalAgent> servers = form("127.0.48.", 3);
+        List<LocalAgent> servers = form(3);
         LocalAgent stays = servers.getFirst();
         LocalAgent deployed = servers.getLast();
         deployed.stop();
@@ -64,7 +65,7 @@ final class TaskDefinitionsConsulIT {
 
     @Test
     void keepTheSurvivorAndTheClientThroughAnOutage() throws IOException {
-        List<LocalAgent> servers = form("127.0.73.", 3);
+        List<LocalAgent> servers = form(3);
         LocalAgent survivor = servers.getFirst();
         LocalAgent client = startClient(Map.of());
         awaitService(client);
@@ -88,7 +89,7 @@ final class TaskDefinitionsConsulIT {
 
     @Test
     void keepAStoppedClientsServicesForItsNextTaskButNotForDays() {
-        LocalAgent server = form("127.0.74.", 1).getFirst();
+        LocalAgent server = form(1).getFirst();
         LocalAgent client = startClient(Map.of());
         awaitService(client);
         boolean hasTimeout = server.get("/v1/agent/members").orElseThrow().contains("\"rc_tm\":\"15m0s\"");
@@ -105,7 +106,7 @@ final class TaskDefinitionsConsulIT {
     /// Its certificate is of the new cluster's own authority, which the restore replaces.
     @Test
     void replaceAClientThatARestoreHasLockedOut() {
-        LocalAgent lost = form("127.0.79.", 1).getFirst();
+        LocalAgent lost = form(1).getFirst();
         String snapshot = directory.resolve("snapshot").toString();
         startClient(Map.of()).kill();
         runSnapshot(lost, "save", snapshot);
@@ -139,7 +140,7 @@ final class TaskDefinitionsConsulIT {
 
     @Test
     void workInExecMode() {
-        LocalAgent server = form("127.0.75.", 1).getFirst();
+        LocalAgent server = form(1).getFirst();
         LocalAgent client = startClient(Map.of("CONSUL_LAUNCHER_MODE", "exec"));
 
         server.kill();
@@ -150,11 +151,8 @@ final class TaskDefinitionsConsulIT {
         check(client).exits(1);
     }
 
-    private List<LocalAgent> form(String network, int count) {
-        subnet = network;
-        addresses = IntStream.range(11, 11 + count)
-                .mapToObj(number -> subnet + number)
-                .toList();
+    private List<LocalAgent> form(int count) {
+        addresses = IntStream.range(11, 11 + count).mapToObj(subnet::address).toList();
         cluster = LocalCluster.ofBuiltLauncher(directory, addresses);
         secrets.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(secrets.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
@@ -167,7 +165,7 @@ final class TaskDefinitionsConsulIT {
     }
 
     private LocalAgent startClient(Map<String, String> more) {
-        LocalAgent client = start(LocalAgent.Spec.client("i-0ec00000000000041", subnet + 41), more);
+        LocalAgent client = start(LocalAgent.Spec.client("i-0ec00000000000041", subnet.address(41)), more);
         awaitHealthy(client);
         return client;
     }

@@ -7,6 +7,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class AclPageConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", "127.0.5.61");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0dd00000000000062", "127.0.5.62");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000061", SUBNET.address(61));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0dd00000000000062", SUBNET.address(62));
 
     private static final String FIRST_KEY = "AclPage0AclPage1AclPage2AclPage3";
 

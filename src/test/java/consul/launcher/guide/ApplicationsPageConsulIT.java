@@ -14,6 +14,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,9 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ApplicationsPageConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000001", "127.0.133.1");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ab00000000000002", "127.0.133.2");
-    private static final LocalAgent.Spec REBOOTED = LocalAgent.Spec.client("i-0ab00000000000003", "127.0.133.3");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000001", SUBNET.address(1));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ab00000000000002", SUBNET.address(2));
+    private static final LocalAgent.Spec REBOOTED = LocalAgent.Spec.client("i-0ab00000000000003", SUBNET.address(3));
 
     private static final int ORDERS_PORT = 18080;
     private static final int SECOND_PORT = 18081;

@@ -12,6 +12,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,12 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ApplicationsPageFargateConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000011", "127.0.133.11");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000011", SUBNET.address(11));
     private static final LocalAgent.Spec TASK =
-            LocalAgent.Spec.client("0ab00000000000000000000000000012", "127.0.133.12");
+            LocalAgent.Spec.client("0ab00000000000000000000000000012", SUBNET.address(12));
 
     /// Stands for 127.0.0.1 in the task's network namespace.
-    private static final String TASK_LOOPBACK = "127.0.133.13";
+    private static final String TASK_LOOPBACK = SUBNET.address(13);
 
     /// Stands for 8080, which a developer's machine may use.
     private static final int PORT = 18080;

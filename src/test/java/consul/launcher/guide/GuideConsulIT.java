@@ -9,6 +9,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class GuideConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000011", "127.0.5.11");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0dd00000000000012", "127.0.5.12");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0dd00000000000011", SUBNET.address(11));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0dd00000000000012", SUBNET.address(12));
 
     /// Of the form that docs/examples/cluster.yaml has made: 32 letters and digits. Guards nothing but this test.
     private static final String GOSSIP_KEY = "Guide0Guide1Guide2Guide3Guide456";
@@ -118,7 +120,7 @@ final class GuideConsulIT {
     void asksWithTheTokenOfTheVariable() {
         String token = "01234567-89ab-cdef-0123-456789abcdef";
         LocalAgent guarded = cluster.start(
-                LocalAgent.Spec.server("i-0dd00000000000014", "127.0.5.14"),
+                LocalAgent.Spec.server("i-0dd00000000000014", SUBNET.address(14)),
                 Map.of(
                         "CONSUL_RETRY_JOIN",
                         "",
@@ -144,7 +146,7 @@ final class GuideConsulIT {
     @Test
     void letsNobodyInWithAnotherKey() {
         assertTrue(consul("info").stdout().contains("encrypted = true"));
-        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000013", "127.0.5.13");
+        LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000013", SUBNET.address(13));
         LocalAgent stranger = cluster.start(spec, variables(spec, GOSSIP_KEY.replace('G', 'H')));
 
         server.awaitLog("No installed keys could decrypt the message");
@@ -157,7 +159,7 @@ final class GuideConsulIT {
     void findsALivingAgentInOrder() {
         Running.Finished doctor = cluster.ask(client, "doctor", "agent").exits(0);
 
-        assertTrue(doctor.stdout().contains("127.0.5.11:8300"), doctor::toString);
+        assertTrue(doctor.stdout().contains(SUBNET.address(11) + ":8300"), doctor::toString);
     }
 
     private void register(String name, String more) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @Order(5)
 final class GuideServersConsulIT {
+
+    private static final Subnet SUBNET = Subnet.reserve();
 
     private LocalCluster cluster;
     private int launched;
@@ -52,7 +55,7 @@ final class GuideServersConsulIT {
     }
 
     private static String address(int number) {
-        return "127.0.5.2" + number;
+        return SUBNET.address(20 + number);
     }
 
     @Test

@@ -8,6 +8,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class GuideTlsConsulIT {
 
-    private static final List<String> SERVERS = List.of("127.0.25.1", "127.0.25.2", "127.0.25.3");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final List<String> SERVERS = SUBNET.addresses(1, 2, 3);
     private static final List<LocalAgent.Spec> AGENTS = List.of(
             LocalAgent.Spec.server("i-0dd00000000000251", SERVERS.get(0)),
             LocalAgent.Spec.server("i-0dd00000000000252", SERVERS.get(1)),
             LocalAgent.Spec.server("i-0dd00000000000253", SERVERS.get(2)),
-            LocalAgent.Spec.client("i-0dd00000000000254", "127.0.25.4"));
+            LocalAgent.Spec.client("i-0dd00000000000254", SUBNET.address(4)));
 
     private final RealConsul consul = RealConsul.find();
     private final String page = Unchecked.read(Path.of("docs/tls.md"));

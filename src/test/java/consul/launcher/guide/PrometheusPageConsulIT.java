@@ -9,6 +9,7 @@ import consul.launcher.testkit.DocPage;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class PrometheusPageConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000011", "127.0.49.11");
+    private static final LocalAgent.Spec SERVER =
+            LocalAgent.Spec.server("i-0ab00000000000011", Subnet.reserve().address(11));
     private static final int PROMETHEUS_PORT = 19090;
     private static final DocPage PAGE = new DocPage(Path.of("docs/prometheus.md"));
 

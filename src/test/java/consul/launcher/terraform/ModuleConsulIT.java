@@ -9,6 +9,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.S3Server;
 import consul.launcher.testkit.SecureChecks;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ModuleConsulIT {
 
-    private static final List<String> SERVERS = List.of("127.0.127.1", "127.0.127.2", "127.0.127.3");
-    private static final String CLIENT = "127.0.127.4";
-    private static final String FOREIGN_SERVER = "127.0.127.5";
-    private static final String S3 = "127.0.127.6";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final List<String> SERVERS = SUBNET.addresses(1, 2, 3);
+    private static final String CLIENT = SUBNET.address(4);
+    private static final String FOREIGN_SERVER = SUBNET.address(5);
+    private static final String S3 = SUBNET.address(6);
 
     private final AppliedModule module = AppliedModule.get();
 

@@ -16,6 +16,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -38,8 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class TutorialTaskConsulIT {
 
-    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000021", "127.0.133.21");
-    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ab00000000000022", "127.0.133.22");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final LocalAgent.Spec SERVER = LocalAgent.Spec.server("i-0ab00000000000021", SUBNET.address(21));
+    private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0ab00000000000022", SUBNET.address(22));
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private JsonNode containers;

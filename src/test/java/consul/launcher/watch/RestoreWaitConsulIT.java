@@ -14,6 +14,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A new server that waits for a restore, with a clock that the test moves.
 final class RestoreWaitConsulIT {
 
-    private static final String ADDRESS = "127.0.47.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
 
     @TempDir
     private Path data;

@@ -13,6 +13,7 @@ import consul.launcher.common.variable.Part;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every call against a real agent, by every way in which its API can be reached.
 final class ConsulClientConsulIT {
 
-    private static final String SERVER = "127.0.41.1";
-    private static final String OTHER = "127.0.41.2";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String SERVER = SUBNET.address(1);
+    private static final String OTHER = SUBNET.address(2);
 
     @TempDir
     Path home;
@@ -163,9 +165,9 @@ final class ConsulClientConsulIT {
         devServer();
         awaitLeader(http(SERVER));
 
-        ApiAnswer<String> answer = ask(http(SERVER), api -> api.join("127.0.41.99:8301"));
+        ApiAnswer<String> answer = ask(http(SERVER), api -> api.join(SUBNET.address(99) + ":8301"));
 
-        assertTrue(answer.describe().contains("127.0.41.99"), answer.describe());
+        assertTrue(answer.describe().contains(SUBNET.address(99)), answer.describe());
         assertInstanceOf(ApiAnswer.Refused.class, answer);
     }
 

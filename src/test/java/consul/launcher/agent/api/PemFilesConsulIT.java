@@ -10,6 +10,7 @@ import consul.launcher.common.variable.Environment;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PemFilesConsulIT {
 
-    private static final String ADDRESS = "127.0.45.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
 
     private final RealConsul consul = RealConsul.find();
     private Path home;

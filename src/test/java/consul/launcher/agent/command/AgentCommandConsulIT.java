@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -22,14 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 /// launcher says it comes from.
 class AgentCommandConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
+
     @TempDir
     Path directory;
 
     @Test
     void startsTheServerThatVariablesAndMetadataDescribe() throws IOException {
-        String address = "127.0.42.1";
+        String address = SUBNET.address(1);
         Draft draft = Draft.of("CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 agent -advertise=" + address)
-                .set("CONSUL_RETRY_JOIN", address + " 127.0.42.99:8301");
+                .set("CONSUL_RETRY_JOIN", address + " " + SUBNET.address(99) + ":8301");
 
         JsonNode self = runs(draft, address);
 
@@ -38,13 +41,14 @@ class AgentCommandConsulIT {
         assertEquals(3, self.at("/DebugConfig/BootstrapExpect").asInt());
         assertEquals("eu-west-1a", self.at("/Meta/availability-zone").asText());
         assertEquals(
-                "[\"127.0.42.99:8301\"]", self.at("/DebugConfig/RetryJoinLAN").toString());
+                "[\"" + SUBNET.address(99) + ":8301\"]",
+                self.at("/DebugConfig/RetryJoinLAN").toString());
     }
 
     /// With an IPv6 address as Consul 2.0 wants it.
     @Test
     void startsAServerThatOnlyJoins() throws IOException {
-        String address = "127.0.42.4";
+        String address = SUBNET.address(4);
         Draft draft = Draft.of("CONSUL_RETRY_JOIN=::1 agent -server -advertise=" + address);
 
         JsonNode self = runs(draft, address);
@@ -56,14 +60,15 @@ class AgentCommandConsulIT {
 
     @Test
     void letsTheUsersConfigurationAndArgumentsWinAsAnnounced() throws IOException {
-        String address = "127.0.42.2";
+        String address = SUBNET.address(2);
         Files.createDirectory(directory.resolve("config"));
-        Draft draft = Draft.of(
-                        "CONSUL_SERVER=false CONSUL_RETRY_JOIN=127.0.42.250 agent -bootstrap-expect=5 -node-meta=rack:argument")
+        Draft draft = Draft.of("CONSUL_SERVER=false CONSUL_RETRY_JOIN=" + SUBNET.address(250)
+                        + " agent -bootstrap-expect=5 -node-meta=rack:argument")
                 .file(
                         directory.resolve("config"),
                         "a.json",
-                        "{\"SERVER\": true, \"node_name\": \"a\", \"node_meta\": {\"instance-id\": \"file\"}, \"retry_join\": [\"127.0.42.98\"]}")
+                        "{\"SERVER\": true, \"node_name\": \"a\", \"node_meta\": {\"instance-id\": \"file\"}, \"retry_join\": [\""
+                                + SUBNET.address(98) + "\"]}")
                 .file(
                         directory.resolve("config"),
                         "b.hcl",
@@ -77,12 +82,14 @@ class AgentCommandConsulIT {
         assertEquals("argument", self.at("/Meta/rack").asText());
         assertEquals("file", self.at("/Meta/instance-id").asText());
         assertEquals("eu-west-1a", self.at("/Meta/availability-zone").asText());
-        assertEquals("[\"127.0.42.98\"]", self.at("/DebugConfig/RetryJoinLAN").toString());
+        assertEquals(
+                "[\"" + SUBNET.address(98) + "\"]",
+                self.at("/DebugConfig/RetryJoinLAN").toString());
     }
 
     @Test
     void letsAFragmentWinOverAnArgument() throws IOException {
-        String address = "127.0.42.3";
+        String address = SUBNET.address(3);
         Draft draft = Draft.of("agent -node=argument -advertise=" + address)
                 .arguments("-hcl", "node_name = \"fragment\" server = false");
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.cli.CommandLine;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Compares what `doctor` says of a configuration file with the verdict of `consul validate`.
 final class ValidateConsulIT {
 
+    private static final Subnet SUBNET = Subnet.reserve();
+
     @TempDir
     private Path home;
 
@@ -31,18 +34,23 @@ final class ValidateConsulIT {
     void completeTheConfiguration() throws IOException {
         config = Files.createDirectory(home.resolve("config"));
         Files.writeString(config.resolve("base.hcl"), """
-                data_dir = "%s"
-                bind_addr = "127.0.252.1"
-                client_addr = "127.0.252.1"
-                """.formatted(home));
+                data_dir = "%1$s"
+                bind_addr = "%2$s"
+                client_addr = "%2$s"
+                """.formatted(home, SUBNET.address(1)));
         Path self = Files.createDirectories(home.resolve("proc/self"));
         Files.writeString(self.resolve("status"), "Uid:\t1234\t1234\t1234\t1234\nCapEff:\t0\n");
         line.variables.putAll(Map.of(
-                "CONSUL_CONFIG_DIR", config.toString(),
-                "CONSUL_DATA_DIR", home.toString(),
-                "CONSUL_DISABLE_PERM_MGMT", "1",
-                "CONSUL_METADATA", "none",
-                "CONSUL_HTTP_ADDR", "127.0.252.1:1"));
+                "CONSUL_CONFIG_DIR",
+                config.toString(),
+                "CONSUL_DATA_DIR",
+                home.toString(),
+                "CONSUL_DISABLE_PERM_MGMT",
+                "1",
+                "CONSUL_METADATA",
+                "none",
+                "CONSUL_HTTP_ADDR",
+                SUBNET.address(1) + ":1"));
     }
 
     static Stream<String> jsonTexts() {
@@ -56,8 +64,8 @@ final class ValidateConsulIT {
                 "{\"node_name\": \"a\", \"node_name\": \"b\"}",
                 "{\"node_meta\": {\"a\": \"\\ud800\"}}",
                 "{\"bind_addr\": \"eth0\"}",
-                "{\"client_addr\": \"127.0.252.1,127.0.252.2\"}",
-                "{\"client_addr\": \"127.0.252.1 127.0.252.2\"}");
+                "{\"client_addr\": \"" + SUBNET.address(1) + "," + SUBNET.address(2) + "\"}",
+                "{\"client_addr\": \"" + SUBNET.address(1) + " " + SUBNET.address(2) + "\"}");
         // The two lists have elements of a wrong type, and doctor checks no types.
         Stream<String> shared = HclConsulIT.cases()
                 .filter(text -> text.startsWith("{"))

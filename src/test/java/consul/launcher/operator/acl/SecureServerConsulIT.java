@@ -10,6 +10,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.DocPage;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One real server with the secrets that the commands of docs/acl.md make, given as files.
 final class SecureServerConsulIT {
 
-    private static final String ADDRESS = "127.0.71.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
 
     @TempDir
     private Path directory;

@@ -14,6 +14,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the tokens that a client has may do, at that client and at a server.
 @Tag("slow")
@@ -44,17 +45,21 @@ final class ServerAccessConsulIT {
             default  | server | reload                                          | never
             """;
 
+    private final Subnet subnet = Subnet.reserve();
+
     @ParameterizedTest
-    @CsvSource({"shared, 127.0.72.1", "strict, 127.0.72.2"})
-    void allowsEachTokenOnlyItsRows(String mode, String network, @TempDir Path directory) {
-        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1))) {
+    @ValueSource(strings = {"shared", "strict"})
+    void allowsEachTokenOnlyItsRows(String mode, @TempDir Path directory) {
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(1)))) {
             Map<String, String> variables = ClusterSecrets.all(cluster);
             var security = new SecuritySettings(new Environment(Map.copyOf(variables)));
             variables.put("CONSUL_SERVER_ACCESS", mode);
-            LocalAgent server = cluster.start(LocalAgent.Spec.server("i-0ac00000000000001", network + 1), variables);
+            LocalAgent server =
+                    cluster.start(LocalAgent.Spec.server("i-0ac00000000000001", subnet.address(1)), variables);
             server.awaitLog("created the token of CONSUL_ACL_AGENT_TOKEN");
             variables.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
-            LocalAgent client = cluster.start(LocalAgent.Spec.client("i-0ac00000000000002", network + 2), variables);
+            LocalAgent client =
+                    cluster.start(LocalAgent.Spec.client("i-0ac00000000000002", subnet.address(2)), variables);
             client.awaitLog("healthy: the agent works");
 
             for (String row : RIGHTS.lines().toList()) {
@@ -75,17 +80,17 @@ final class ServerAccessConsulIT {
     /// What a leaving server asks when its own agent has no route to the leader. With an id that no server has, Consul
     /// gets as far as looking for it, so nothing changes.
     @ParameterizedTest
-    @CsvSource({"shared, 127.0.72.3", "strict, 127.0.72.4"})
-    void letsALauncherChangeRaftAtAnotherServer(String mode, String network, @TempDir Path directory)
-            throws TlsException {
-        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(network + 1))) {
+    @ValueSource(strings = {"shared", "strict"})
+    void letsALauncherChangeRaftAtAnotherServer(String mode, @TempDir Path directory) throws TlsException {
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(1)))) {
             Map<String, String> variables = ClusterSecrets.all(cluster);
             variables.put("CONSUL_SERVER_ACCESS", mode);
-            LocalAgent server = cluster.start(LocalAgent.Spec.server("i-0ac00000000000003", network + 1), variables);
+            LocalAgent server =
+                    cluster.start(LocalAgent.Spec.server("i-0ac00000000000003", subnet.address(1)), variables);
             server.awaitLog("created the token of CONSUL_ACL_AGENT_TOKEN");
-            var own = new ConsulApiSettings.Address.Tcp(false, network + 2, ConsulApiSettings.PORT);
+            var own = new ConsulApiSettings.Address.Tcp(false, subnet.address(2), ConsulApiSettings.PORT);
             var settings = ConsulApiSettings.from(new Environment(variables));
-            ConsulClient other = new ConsulClient(own, settings, Eventually.PATIENCE).at(network + 1);
+            ConsulClient other = new ConsulClient(own, settings, Eventually.PATIENCE).at(subnet.address(1));
 
             assertNotFound(other.removePeer("none"));
             if (server.canTransferLeadership()) {

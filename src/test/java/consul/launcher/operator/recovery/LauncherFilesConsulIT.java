@@ -20,6 +20,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class LauncherFilesConsulIT {
 
-    private static final String ADDRESS = "127.0.46.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
     private static final String HASH = "0123456789ab";
     private static final String INSTANCE = "i-0000000a";
     private static final int CHANGES = 7;

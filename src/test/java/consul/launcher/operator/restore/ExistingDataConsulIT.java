@@ -10,6 +10,7 @@ import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// What counts as the own data of a secondary datacenter.
 final class ExistingDataConsulIT {
 
-    private static final String PRIMARY = "127.0.39.1";
-    private static final String SECONDARY = "127.0.39.2";
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final String PRIMARY = SUBNET.address(1);
+    private static final String SECONDARY = SUBNET.address(2);
     private static final String TOKEN = "11111111-2222-3333-4444-555555555555";
     private static final String LOCAL_ACCESSOR = "aaaaaaaa-2222-3333-4444-555555555555";
 

@@ -29,6 +29,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.TaggedInstances;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
@@ -45,7 +46,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +57,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Rounds on a real server that end without a snapshot, or find the cluster changed.
 @Execution(ExecutionMode.CONCURRENT)
 final class SnapshotRoundConsulIT {
-
-    private static final AtomicInteger NEXT_ADDRESS = new AtomicInteger(10);
 
     /// The ways to stop the snapshots of a running schedule, with what the check then says.
     enum Fault {
@@ -75,7 +73,7 @@ final class SnapshotRoundConsulIT {
         }
     }
 
-    private final String address = "127.0.85." + NEXT_ADDRESS.getAndIncrement();
+    private final String address = Subnet.reserve().address(11);
     private final RecordedLog log = new RecordedLog();
     private final Step step = DutyDriver.firstStep(Duty.SNAPSHOT, log.log());
     private final Map<String, String> variables = new HashMap<>();

@@ -31,6 +31,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.TaggedInstances;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Rounds and restores on a real server.
 final class SnapshotTaskConsulIT {
 
-    private static final String ADDRESS = "127.0.97.1";
+    private static final String ADDRESS = Subnet.reserve().address(1);
 
     @TempDir
     private Path home;

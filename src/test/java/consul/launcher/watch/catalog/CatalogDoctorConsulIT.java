@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 final class CatalogDoctorConsulIT extends CatalogFaults {
 
     CatalogDoctorConsulIT() {
-        super("127.0.232.", "exec");
+        super("exec");
     }
 
     @Override

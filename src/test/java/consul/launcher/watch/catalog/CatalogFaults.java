@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,14 +33,13 @@ abstract class CatalogFaults {
             "node_prefix '' { policy = 'read' } service_prefix '' { policy = 'write' }";
     private static final String LEFTOVER = "has services there that the agent doesn't have (orders-1)";
 
-    private final String subnet;
+    final Subnet subnet = Subnet.reserve();
     private final String mode;
 
     LocalCluster plain;
     LocalCluster withAcls;
 
-    CatalogFaults(String subnet, String mode) {
-        this.subnet = subnet;
+    CatalogFaults(String mode) {
         this.mode = mode;
     }
 
@@ -49,9 +49,9 @@ abstract class CatalogFaults {
 
     @BeforeAll
     void startServers(@TempDir Path directory) {
-        plain = LocalCluster.ofBuiltLauncher(directory, List.of(subnet + 11));
-        withAcls = LocalCluster.ofBuiltLauncher(directory, List.of(subnet + 12));
-        plain.start(LocalAgent.Spec.server(instance(11), subnet + 11));
+        plain = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(11)));
+        withAcls = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(12)));
+        plain.start(LocalAgent.Spec.server(instance(11), subnet.address(11)));
         formWithAcls(withAcls, 12, "deny");
         plain.awaitFormed();
     }
@@ -59,7 +59,7 @@ abstract class CatalogFaults {
     void formWithAcls(LocalCluster cluster, int number, String defaultPolicy) {
         cluster.useToken(MANAGEMENT);
         String acls = acls(defaultPolicy, "master = '" + MANAGEMENT + "'");
-        cluster.start(LocalAgent.Spec.server(instance(number), subnet + number), Map.of(), acls);
+        cluster.start(LocalAgent.Spec.server(instance(number), subnet.address(number)), Map.of(), acls);
         cluster.awaitFormed();
     }
 
@@ -74,13 +74,13 @@ abstract class CatalogFaults {
 
     @Test
     void namesAGossipPortThatIsNotMapped() {
-        LocalAgent unmapped = start(plain, 21, "", "-advertise=" + subnet + 121);
+        LocalAgent unmapped = start(plain, 21, "", "-advertise=" + subnet.address(121));
         awaitInCatalog(unmapped, "/v1/health/node/" + instance(21), "critical");
 
         awaitFault(plain, unmapped, "keeps failing its check serfHealth", "open or map its gossip port");
 
         unmapped.stop();
-        awaitMatch(plain, start(plain, 21, "", "-advertise=" + subnet + 121, "-bind=" + subnet + 121));
+        awaitMatch(plain, start(plain, 21, "", "-advertise=" + subnet.address(121), "-bind=" + subnet.address(121)));
     }
 
     @Test
@@ -182,7 +182,7 @@ abstract class CatalogFaults {
     LocalAgent start(LocalCluster cluster, int number, String launcherToken, String... arguments) {
         Map<String, String> variables = Map.of("CONSUL_LAUNCHER_MODE", mode, "CONSUL_HTTP_TOKEN", launcherToken);
         LocalAgent client =
-                cluster.start(LocalAgent.Spec.client(instance(number), subnet + number), variables, arguments);
+                cluster.start(LocalAgent.Spec.client(instance(number), subnet.address(number)), variables, arguments);
         LocalCluster.until(client::logTail, () -> client.leader().isPresent());
         return client;
     }

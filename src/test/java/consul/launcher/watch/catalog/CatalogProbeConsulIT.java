@@ -37,7 +37,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
     private final Map<LocalAgent, ConsulClient> clients = new ConcurrentHashMap<>();
 
     CatalogProbeConsulIT() {
-        super("127.0.231.", "exec");
+        super("exec");
     }
 
     @Override
@@ -118,7 +118,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
 
     @Test
     void knowsNothingIfTheClientDeniesWhatTheServersAllow(@TempDir Path directory) {
-        try (LocalCluster lax = LocalCluster.ofBuiltLauncher(directory, List.of("127.0.231.13"))) {
+        try (LocalCluster lax = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(13)))) {
             formWithAcls(lax, 13, "allow");
             Token blind = createToken(lax.agents().getFirst(), "node_prefix '' { policy = 'read' }");
             LocalAgent client = start(lax, 36, blind.secret(), acls("deny", ""));

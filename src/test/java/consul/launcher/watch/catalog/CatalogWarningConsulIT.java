@@ -24,7 +24,7 @@ final class CatalogWarningConsulIT extends CatalogFaults {
     private final Set<LocalAgent> warned = ConcurrentHashMap.newKeySet();
 
     CatalogWarningConsulIT() {
-        super("127.0.233.", "supervise");
+        super("supervise");
     }
 
     @Override
@@ -51,7 +51,9 @@ final class CatalogWarningConsulIT extends CatalogFaults {
     @Test
     void staysSilentAboutSoundAgents() {
         LocalAgent dev = plain.start(
-                LocalAgent.Spec.client("i-0ca70000000000041", "127.0.233.41"), Map.of("CONSUL_RETRY_JOIN", ""), "-dev");
+                LocalAgent.Spec.client("i-0ca70000000000041", subnet.address(41)),
+                Map.of("CONSUL_RETRY_JOIN", ""),
+                "-dev");
         LocalAgent withSidecar = start(plain, 42, "");
         LocalAgent busy = start(plain, 43, "");
         LocalAgent narrow = startWithAcls(44, createToken(OF_ONE_SERVICE).secret(), createToken(ofAgents("")));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("nightly")
 final class ReturningVoterConsulIT {
 
-    private static final List<String> ADDRESSES = List.of("127.0.251.11", "127.0.251.12", "127.0.251.13");
+    private static final Subnet SUBNET = Subnet.reserve();
+    private static final List<String> ADDRESSES = SUBNET.addresses(11, 12, 13);
 
     /// After so many failures in a row, raft pauses for 10 s (`maxFailureScale` in its `replication.go`).
     private static final int FAILURES = 12;

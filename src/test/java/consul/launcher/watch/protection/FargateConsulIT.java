@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class FargateConsulIT {
 
-    private static final String NETWORK = "127.47.21.";
+    private static final Subnet SUBNET = Subnet.reserve();
 
     @Test
     void aDeploymentThatStartsAllNewTasksFirstLeavesThreeVotersWithTheData(@TempDir Path directory) {
-        List<String> join = List.of(NETWORK + 1, NETWORK + 2, NETWORK + 3);
+        List<String> join = SUBNET.addresses(1, 2, 3);
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, join)) {
             List<LocalAgent> old = startTasks(cluster, 1);
             LocalCluster.until(old.getFirst()::logTail, () -> old.getFirst().put("/v1/kv/old", "value") == 200);
@@ -36,7 +37,8 @@ final class FargateConsulIT {
             String removed = "this server is out of the raft configuration now";
             assertTrue(old.stream().anyMatch(task -> task.log().contains(removed)), old.getFirst()::log);
             LocalAgent task = fresh.getFirst();
-            List<String> voters = List.of(NETWORK + "4:8300", NETWORK + "5:8300", NETWORK + "6:8300");
+            List<String> voters =
+                    List.of(SUBNET.address(4) + ":8300", SUBNET.address(5) + ":8300", SUBNET.address(6) + ":8300");
             LocalCluster.until(task::log, () -> task.voters().equals(voters) && task.put("/v1/kv/new", "") == 200);
             assertEquals(Optional.of("value"), task.get("/v1/kv/old?raw&stale"));
         }
@@ -49,7 +51,7 @@ final class FargateConsulIT {
     }
 
     private static LocalAgent startTask(LocalCluster cluster, int number) {
-        var spec = LocalAgent.Spec.server("i-0a47000000000002" + number, NETWORK + number);
+        var spec = LocalAgent.Spec.server("i-0a47000000000002" + number, SUBNET.address(number));
         Map<String, String> variables = ServersOfWay.asFargateTask(cluster, spec);
         variables.put("CONSUL_LEAVE", "always");
         return cluster.start(spec, variables);

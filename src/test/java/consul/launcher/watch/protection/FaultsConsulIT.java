@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Alarm;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,11 +41,11 @@ final class FaultsConsulIT {
     private LocalCluster cluster;
 
     private final Map<String, String> variables = new TreeMap<>();
-    private String address = "";
+    private final String address = Subnet.reserve().address(1);
 
     @Test
     void snapshotsWithAWrongUrlAreNotOffInSilence() {
-        prepare("127.47.11.1");
+        prepare();
         variables.put("CONSUL_SNAPSHOT_URL", "s3://s3://bucket/consul");
 
         LocalAgent server = start();
@@ -55,7 +56,7 @@ final class FaultsConsulIT {
 
     @Test
     void aFailingRoundShowsWhileTheNewestSnapshotIsYoung() throws IOException {
-        prepare("127.47.12.1");
+        prepare();
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
         LocalAgent first = start();
         first.awaitLog("saved snapshot");
@@ -72,7 +73,7 @@ final class FaultsConsulIT {
 
     @Test
     void aSnapshotOfTheFutureIsNoRecentOne() throws IOException {
-        prepare("127.47.13.1");
+        prepare();
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
         LocalAgent server = start();
         server.awaitLog("saved snapshot");
@@ -88,7 +89,7 @@ final class FaultsConsulIT {
 
     @Test
     void aMissingRightAndAMissingHookAreNamedUntilTheyAreThere() {
-        prepare("127.47.14.1");
+        prepare();
         cluster.ec2().command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
         cluster.ec2().command("group", "name=servers,termination=other");
         variables.put("CONSUL_QUORUM_RECOVERY", "auto");
@@ -107,8 +108,7 @@ final class FaultsConsulIT {
         assertFalse(cluster.ask(server, "status").stdout().contains("not working"));
     }
 
-    private void prepare(String own) {
-        address = own;
+    private void prepare() {
         cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address));
         variables.putAll(cluster.variables("\"performance\": {\"raft_multiplier\": 1}, ", List.of(address)));
         variables.put("CONSUL_STATUS_LOG", Alarm.MARK);

@@ -4,6 +4,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
+import consul.launcher.testkit.Subnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +13,17 @@ import java.util.TreeMap;
 /// Starts servers whose variables ask for every protection, in one [Way].
 final class ServersOfWay {
 
-    private static final String PRIMARY = "9";
+    private static final int PRIMARY = 9;
     private static final String QUICK = "\"performance\": {\"raft_multiplier\": 1}, \"retry_interval_wan\": \"1s\", ";
 
     private final Way way;
     private final LocalCluster cluster;
-    private final String network;
+    private final Subnet subnet = Subnet.reserve();
     private final Map<String, String> secrets;
 
     ServersOfWay(Way way, LocalCluster cluster) {
         this.way = way;
         this.cluster = cluster;
-        this.network = way.network;
         this.secrets = ClusterSecrets.all(cluster);
         secrets.putAll(ClusterSecrets.certificates(cluster, 365, "-additional-dnsname=server.dc2.consul"));
         cluster.useToken(secret(ClusterSecrets.MANAGEMENT));
@@ -38,10 +38,10 @@ final class ServersOfWay {
     }
 
     private void startPrimary() {
-        Map<String, String> variables = cluster.variables(QUICK, List.of(network + PRIMARY));
+        Map<String, String> variables = cluster.variables(QUICK, List.of(subnet.address(PRIMARY)));
         variables.putAll(secrets);
         variables.putAll(Map.of("BOOTSTRAP_EXPECT", "1", "TAG_KEY", "", "TAG_VALUE", ""));
-        var spec = LocalAgent.Spec.server("i-0a4700000000000ff", network + PRIMARY);
+        var spec = LocalAgent.Spec.server("i-0a4700000000000ff", subnet.address(PRIMARY));
         cluster.ec2().command("launch", "id=" + spec.id() + ",address=" + spec.address());
         cluster.start(spec, variables).awaitLog("created the token of CONSUL_ACL_DEFAULT_TOKEN");
     }
@@ -49,7 +49,7 @@ final class ServersOfWay {
     /// @param size of its cluster
     /// @param joined the number of the server that Consul is told to join
     LocalAgent start(int number, int size, int joined) {
-        var spec = LocalAgent.Spec.server("i-0a47000000000000" + number, network + number);
+        var spec = LocalAgent.Spec.server("i-0a47000000000000" + number, subnet.address(number));
         Map<String, String> variables = variables(spec, size, joined);
         if (way == Way.FARGATE) {
             variables.putAll(asFargateTask(cluster, spec));
@@ -64,9 +64,10 @@ final class ServersOfWay {
     private Map<String, String> variables(LocalAgent.Spec spec, int size, int joined) {
         String secondary = """
                 "datacenter": "dc2", "primary_datacenter": "dc1", "retry_join_wan": ["%s"],
-                "acl": {"enable_token_replication": true},""".formatted(network + PRIMARY);
+                "acl": {"enable_token_replication": true},""".formatted(subnet.address(PRIMARY));
         String configuration = way == Way.SECONDARY ? QUICK + secondary : QUICK;
-        Map<String, String> variables = new TreeMap<>(cluster.variables(configuration, List.of(network + joined)));
+        Map<String, String> variables =
+                new TreeMap<>(cluster.variables(configuration, List.of(subnet.address(joined))));
         variables.putAll(secrets);
         variables.put("BOOTSTRAP_EXPECT", Integer.toString(size));
         variables.put("CONSUL_DATA_DIR", cluster.share(spec.id() + "/data").toString());

@@ -10,24 +10,20 @@ import java.util.stream.Stream;
 
 /// A way to start a server: a column of the reference's table of protections.
 enum Way {
-    AGENT("`agent`", Entrypoint.LAUNCHER, 1),
-    CONSUL_AGENT("`consul agent`", Entrypoint.CONSUL_AGENT, 2),
-    EXEC("exec mode", Entrypoint.LAUNCHER, 3),
-    FOREIGN("another entry point", Entrypoint.SHELL, 4),
-    FARGATE("Fargate", Entrypoint.LAUNCHER, 5),
-    NO_TAG("no tag", Entrypoint.LAUNCHER, 6),
-    SECONDARY("a secondary", Entrypoint.LAUNCHER, 7);
+    AGENT("`agent`", Entrypoint.LAUNCHER),
+    CONSUL_AGENT("`consul agent`", Entrypoint.CONSUL_AGENT),
+    EXEC("exec mode", Entrypoint.LAUNCHER),
+    FOREIGN("another entry point", Entrypoint.SHELL),
+    FARGATE("Fargate", Entrypoint.LAUNCHER),
+    NO_TAG("no tag", Entrypoint.LAUNCHER),
+    SECONDARY("a secondary", Entrypoint.LAUNCHER);
 
     private final String heading;
     final Entrypoint entrypoint;
 
-    /// Its servers' addresses, without the last number.
-    final String network;
-
-    Way(String heading, Entrypoint entrypoint, int network) {
+    Way(String heading, Entrypoint entrypoint) {
         this.heading = heading;
         this.entrypoint = entrypoint;
-        this.network = "127.47." + network + ".";
     }
 
     /// Its cells: `on`, `off` or `not working`.
