@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import picocli.CommandLine.ParseResult;
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
@@ -36,6 +38,11 @@ final class CommandParser {
             "client-key", "CONSUL_CLIENT_KEY",
             "tls-server-name", "CONSUL_TLS_SERVER_NAME");
 
+    /// picocli refuses less.
+    private static final int NARROWEST_HELP = 55;
+
+    private static final int WIDEST_HELP = 110;
+
     private CommandParser() {}
 
     /// Runs the command, or prints its help, and returns the exit code.
@@ -51,7 +58,11 @@ final class CommandParser {
             ordered = List.of("--help");
         }
         try {
-            return new RunLast().execute(parser.parseArgs(ordered.toArray(String[]::new)));
+            ParseResult parsed = parser.parseArgs(ordered.toArray(String[]::new));
+            if (parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+                fitHelp(parser, Terminal.of(context));
+            }
+            return new RunLast().execute(parsed);
         } catch (ParameterException e) {
             String synopsis = parser.getCommandSpec().usageMessage().customSynopsis()[0];
             throw new LaunchException(LaunchException.USAGE, describe(e) + "; usage: " + synopsis);
@@ -80,10 +91,14 @@ final class CommandParser {
         // As in Consul, the last of a repeated option counts, and a switch may have a value such as 1 or f.
         parser.setOverwrittenOptionsAllowed(true);
         parser.registerConverter(boolean.class, CommandParser::switchValue);
-        parser.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
-        parser.setUsageHelpWidth(110);
         parser.setUsageHelpLongOptionsMaxWidth(32);
         return parser;
+    }
+
+    /// Gives the help of a command and of its subcommands the terminal's width and colours.
+    static void fitHelp(CommandLine parser, Terminal terminal) {
+        parser.setColorScheme(Help.defaultColorScheme(terminal.hasColours() ? Help.Ansi.ON : Help.Ansi.OFF));
+        parser.setUsageHelpWidth(Math.clamp(terminal.width(), NARROWEST_HELP, WIDEST_HELP));
     }
 
     private static boolean switchValue(String text) {
@@ -95,7 +110,7 @@ final class CommandParser {
     }
 
     private static void addHelp(CommandSpec command) {
-        command.usageMessage().synopsisHeading("usage: ");
+        command.usageMessage().synopsisHeading("usage: ").commandListHeading("%nCommands:%n");
         command.addOption(OptionSpec.builder("-h", "-help", "--help")
                 .usageHelp(true)
                 .description("Print this help.")

@@ -92,6 +92,7 @@ final class DoctorCommand {
         new AgentExam(settings, role, ec2.tagged(), protections, catalog, report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
+        report.verdict();
         return report.exitCode();
     }
 
@@ -164,7 +165,7 @@ final class DoctorCommand {
         } else if (planned instanceof LaunchPlan plan) {
             new PortExam(context.settings().container(), report).run(plan);
         } else {
-            report.skipped("ports", "not known before the settings are right");
+            report.skipped("ports", "not checked until the settings are right");
         }
     }
 }

@@ -33,8 +33,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         customSynopsis = "consul-launcher health",
-        description = "The health check for ECS. Exit with 0 once a client is ready or a server votes, and from then"
-                + " on with 1 only if a restart can help.")
+        description = {"Check the local agent, as the health check in ECS.", "Exits with 1 until a client is ready or a server votes.", "After that, it exits with 1 only if a restart can help."})
 final class HealthCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);

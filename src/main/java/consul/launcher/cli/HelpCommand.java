@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.start.context.LauncherContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,8 @@ final class HelpCommand implements Callable<Integer> {
         for (String name : names) {
             topic = topic.getSubcommands().getOrDefault(name, topic);
         }
-        return context.print(topic.getUsageMessage(CommandLine.Help.Ansi.OFF));
+        CommandParser.fitHelp(topic, Terminal.of(context));
+        return context.print(topic.getUsageMessage());
     }
 
     /// Suggests the command that is most like a misspelt one; an empty string if none is similar.
@@ -61,11 +63,11 @@ final class HelpCommand implements Callable<Integer> {
 
     private CommandLine allCommands() {
         CommandLine all = CommandParser.of(new Overview());
-        all.addSubcommand(unparsed("run", "ARGS…", "Run Consul as docker-entrypoint.sh does, plus what EC2 knows."));
+        all.addSubcommand(unparsed("run", "ARGS…", "Start Consul, with its name and address from EC2."));
         all.addSubcommand(unparsed(
                 "plan",
                 "[ARGS…] [--json]",
-                "Print what run would do, and where each flag comes from. Changes nothing."));
+                "Print what run would do, and where each flag comes from.", "Changes nothing."));
         all.addSubcommand(CommandParser.of(new HealthCommand(context)));
         all.addSubcommand(CommandParser.of(new ReadyCommand(context)));
         all.addSubcommand(CommandParser.of(new WaitCommand(context)));
@@ -73,7 +75,7 @@ final class HelpCommand implements Callable<Integer> {
         all.addSubcommand(unparsed(
                 "doctor",
                 "[agent ARGS…]",
-                "Check everything that an agent needs, and say what to do. Exits with 0 or 1."));
+                "Check everything that an agent needs, and say what to do.", "Exits with 1 if it finds a problem."));
         all.addSubcommand(CommandParser.of(new RecoveryCommand(context)));
         all.addSubcommand(CommandParser.of(new SnapshotCommand(context)));
         all.addSubcommand(CommandParser.of(new VersionCommand(context)));
@@ -82,12 +84,14 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// The help of a command whose arguments are Consul's, which picocli never parses.
-    private static CommandSpec unparsed(String name, String arguments, String description) {
+    private static CommandSpec unparsed(String name, String arguments, String... description) {
+List<String> lines = new ArrayList<>(List.of(description));
+lines.add("The arguments are those of docker-entrypoint.sh, such as: agent -server");
         CommandSpec command = CommandSpec.create().name(name);
         command.usageMessage()
                 .synopsisHeading("usage: ")
                 .customSynopsis("consul-launcher " + name + " " + arguments)
-                .description(description, "The arguments are those of docker-entrypoint.sh, such as: agent -server");
+                .description(lines.toArray(String[]::new));
         return command;
     }
 }

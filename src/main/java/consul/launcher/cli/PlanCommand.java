@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
@@ -27,9 +28,6 @@ record PlanCommand(LauncherContext context) {
     private static final String JSON = "--json";
     private static final String SHORT_JSON = "-json";
 
-    /// A longer flag doesn't widen its column.
-    private static final int MAX_FLAG_WIDTH = 60;
-
     /// @param words `run`'s arguments; `--json` is the launcher's if it is the first or the last of them
     int run(List<String> words) {
         if (HelpCommand.isAskedFor(words)) {
@@ -41,7 +39,7 @@ record PlanCommand(LauncherContext context) {
         if (!words.isEmpty() && endsWithJsonOption(words)) {
             return show(words.subList(0, words.size() - 1), PlanCommand::json);
         }
-        return show(words, PlanCommand::text);
+        return show(words, new PlanText(Terminal.of(context))::of);
     }
 
     /// A final `-json` with one dash may be another program's option, or a flag's value. It is the launcher's only if
@@ -84,58 +82,6 @@ record PlanCommand(LauncherContext context) {
                                 + ofCaller.get().problem().what()
                                 + "; if you are outside its container or another user, run plan in its container and as its user");
         return Optional.empty();
-    }
-
-    private static String text(LaunchPlan plan) {
-        LaunchPlan.Invocation invocation = plan.invocation();
-        String user = switch (invocation.privileges()) {
-            case Privileges.Dropped to ->
-                to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by "
-                        + to.prefix().getFirst();
-            case Privileges.Kept kept -> "the current one (" + kept.why() + ")";
-        };
-        StringBuilder text = new StringBuilder("""
-                command  %s
-                user     %s
-                mode     %s
-                """.formatted(plan.shownProgram(), user, lower(invocation.mode())));
-        flagTable(text, SecretMasker.flags(invocation.flags()));
-        section(
-                text,
-                "before the start",
-                invocation.steps().stream().map(SetupStep::description).toList());
-        section(text, "warnings", plan.warnings());
-        section(text, "notes", plan.notes());
-        section(text, "protections", plan.protections().map(Protections::lines).orElse(List.of()));
-        section(text, "missing safeguards", plan.membership().safeguards().missing());
-        return text.toString();
-    }
-
-    private static void flagTable(StringBuilder text, List<Flag> flags) {
-        if (flags.isEmpty()) {
-            return;
-        }
-        int width = 0;
-        for (Flag flag : flags) {
-            int length = LaunchPlan.shown(flag.words()).length();
-            if (length <= MAX_FLAG_WIDTH) {
-                width = Math.max(width, length);
-            }
-        }
-        // A flag has two spaces on each side.
-        String row = "%-" + (width + 4) + "s%s\n";
-        text.append('\n').append(row.formatted("flags ", "from"));
-        for (Flag flag : flags) {
-            String cell = "  " + LaunchPlan.shown(flag.words()) + "  ";
-            text.append(row.formatted(cell, flag.origin().describe()));
-        }
-    }
-
-    private static void section(StringBuilder text, String title, List<String> lines) {
-        if (!lines.isEmpty()) {
-            text.append('\n').append(title).append('\n');
-            lines.forEach(line -> text.append("  " + UrlMasker.inText(line) + "\n"));
-        }
     }
 
     private static String json(LaunchPlan plan) {

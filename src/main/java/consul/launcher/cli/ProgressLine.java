@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.operator.store.TransferProgress;
 import consul.launcher.start.context.LauncherContext;
 import java.io.IOException;
@@ -20,17 +21,7 @@ final class ProgressLine implements TransferProgress {
 
     ProgressLine(LauncherContext context) {
         this.context = context;
-        this.terminal = isTerminal(context);
-    }
-
-    private static boolean isTerminal(LauncherContext context) {
-        try {
-            String out =
-                    Files.readSymbolicLink(context.proc().resolve("self/fd/1")).toString();
-            return out.startsWith("/dev/pts/") || out.startsWith("/dev/tty") || out.equals("/dev/console");
-        } catch (IOException e) {
-            return false;
-        }
+        this.terminal = Terminal.device(context).isPresent();
     }
 
     @Override

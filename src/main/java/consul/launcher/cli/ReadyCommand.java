@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "ready",
         customSynopsis = "consul-launcher ready [--voter]",
-        description = "Exit with 0 if the local agent reaches a leader. Otherwise print why not, and exit with 1.")
+        description = {"Check that the local agent reaches a leader.", "If it doesn't, prints why, and exits with 1."})
 final class ReadyCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "recovery",
         customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [--accept-loss TIME] [HASH]",
-        description = "Show what this server knows about a lost quorum, and recover from it.")
+        description = "Examine a lost quorum, and recover from it.")
 record RecoveryCommand(LauncherContext context) {
 
     int run(List<String> words) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "snapshot",
         customSynopsis = "consul-launcher snapshot save, list [--json], inspect [--json] [NAME|latest],"
                 + " or restore [--yes] [--as-is] [NAME|latest]",
-        description = "Save, list, inspect and restore the snapshots at CONSUL_SNAPSHOT_URL.")
+        description = {"Save, list, inspect and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
 record SnapshotCommand(LauncherContext context) {
 
     static final class Format {

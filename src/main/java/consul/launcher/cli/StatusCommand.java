@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.time.Durations;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LauncherContext;
@@ -17,7 +18,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "status",
         customSynopsis = "consul-launcher status [--json] [--timeout TIME]",
         description =
-                "Show the cluster from this server, and what to do. Exits with 0, 1 for a warning, 2 if critical.")
+                {"Show the cluster from this server, and what to do.", "Exits with 0 if all is well, 1 for a warning, 2 if critical."})
 final class StatusCommand implements Callable<Integer> {
 
     private final LauncherContext context;
@@ -46,7 +47,7 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TlsException {
         ClusterStatus status = new StatusSurvey(context, timeout).take();
-        context.print(json ? StatusText.json(status) : StatusText.text(status));
+        context.print(json ? StatusJson.of(status) : new StatusText(status, Terminal.of(context)).text());
         return switch (status.level()) {
             case OK -> 0;
             case WARNING -> 1;

@@ -1,5 +1,11 @@
 package consul.launcher.cli;
 
+import java.util.function.Function;
+import java.util.EnumMap;
+import java.util.Map;
+import consul.launcher.cli.terminal.Row;
+import consul.launcher.cli.terminal.Tone;
+import consul.launcher.cli.terminal.Terminal;
 import com.fasterxml.jackson.databind.node.NullNode;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.UrlMasker;
@@ -14,140 +20,142 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The output of `status`, as text and as JSON. Scripts rely on the JSON keys; an unknown value is `null`.
-final class StatusText {
+/// The output of `status` as text: the servers, a summary, and the findings.
+record StatusText(ClusterStatus status, Terminal terminal) {
 
     private static final String UNKNOWN = "unknown";
-    private static final List<String> HEADINGS =
-            List.of("server", "instance", "zone", "version", "gossip", "vote", "lag");
+    private static final int GAP = 2;
+    private static final int NAME_WIDTH = "certificate".length() + GAP;
 
-    private StatusText() {}
+    private record Column(String heading, int width, Function<ServerTable.Row, String> value) {}
 
-    static String text(ClusterStatus status) {
+    String text() {
+        return servers() + "\n" + summary() + "\n" + findings();
+    }
+
+    private String servers() {
+        List<Column> columns = columns();
+        Row headings = terminal.row();
+        columns.forEach(column -> headings.cell(column.heading(), column.width(), Tone.HEADING));
+        StringBuilder table = new StringBuilder(headings.end());
+        for (ServerTable.Row server : status.servers().rows()) {
+            Tone tone = server.state().equals("failed") ? Tone.BAD : Tone.PLAIN;
+            Row row = terminal.row();
+            columns.forEach(column -> row.cell(column.value().apply(server), column.width(), tone));
+            table.append(row.end());
+        }
+        return table.toString();
+    }
+
+    /// A terminal gets the instances only if they differ from the names, so that the table fits into 80 columns.
+    private List<Column> columns() {
+        boolean hasOwnNames = status.servers().rows().stream()
+                .anyMatch(server -> !server.instance().orElse(server.name()).equals(server.name()));
+        List<Column> columns = new ArrayList<>();
+        columns.add(column("server", ServerTable.Row::name));
+        if (hasOwnNames || terminal.isPipe()) {
+            columns.add(column("instance", server -> shown(server.instance())));
+        }
+        columns.add(column("zone", server -> shown(server.zone())));
+        columns.add(column("version", server -> shown(server.version())));
+        columns.add(column("gossip", ServerTable.Row::state));
+        columns.add(column("vote", server -> lower(server.vote())));
+        columns.add(column("lag", server -> shown(server.lag())));
+        return columns;
+    }
+
+    private Column column(String heading, Function<ServerTable.Row, String> value) {
+        int widest = Row.widthOf(status.servers().rows().stream().map(value).toList());
+        return new Column(heading, Math.max(widest, heading.length()) + GAP, value);
+    }
+
+    private String summary() {
         AlarmFacts facts = status.facts();
-        String clients = status.clients()
-                .map(count -> count.alive() + " alive, " + count.failed() + " failed")
-                .orElse(UNKNOWN);
-        String summary = """
-                leader       %s
-                survives     more failed servers: %s; the loss of a zone: %s
-                clients      %s
-                snapshots    %s
-                certificate  %s
-                disk         %s
-                recovery     %s
-                protections  %s
-                """.formatted(
-                        shown(status.hasLeader().map(StatusText::yesOrNo)),
-                        shown(facts.failureTolerance()),
-                        shown(status.survivesZone().map(StatusText::yesOrNo)),
-                        clients,
-                        summary(status.protections().of(Protection.SNAPSHOTS)),
-                        facts.certificateDays().map(days -> days + " days left").orElse("none in the variables"),
-                        shown(facts.diskPercent().map(percent -> percent + " % used")),
-                        summary(status.protections().of(Protection.RECOVERY)),
-                        status.protections().list());
-        return UrlMasker.inText(table(status.servers()) + "\n" + summary + "\n" + findings(status));
+        Optional<String> clients = status.clients().map(count -> count.alive() + " alive, " + count.failed() + " failed");
+        return leader()
+                + fact("survives", tolerance(facts.failureTolerance(), status.survivesZone()), Tone.PLAIN)
+                + fact("clients", shown(clients), Tone.PLAIN)
+                + protection(Protection.SNAPSHOTS)
+                + certificate()
+                + fact("disk", shown(facts.diskPercent().map(percent -> percent + " % used")), Tone.PLAIN)
+                + protection(Protection.RECOVERY)
+                + protections();
+    }
+
+    private String leader() {
+        if (status.hasLeader().isEmpty()) {
+            return fact("leader", UNKNOWN, Tone.WARNING);
+        }
+        return status.hasLeader().get() ? fact("leader", "yes", Tone.GOOD) : fact("leader", "no", Tone.BAD);
+    }
+
+    /// Completes "survives …".
+    static String tolerance(Optional<Integer> servers, Optional<Boolean> zone) {
+        if (servers.isEmpty()) {
+            return UNKNOWN;
+        }
+        int count = servers.get();
+        if (count == 0) {
+            return "no further failure";
+        }
+        String failures = count + (count == 1 ? " more failed server" : " more failed servers");
+        return failures + zone.map(survives -> survives ? ", or the loss of a zone" : ", but not the loss of a zone").orElse("; the zones are unknown");
+    }
+
+    private String certificate() {
+        return status.facts().certificateDays()
+                .map(days -> fact("certificate", days + " days left", Tone.PLAIN))
+                .orElse(fact("certificate", "none in CONSUL_TLS_CERT", Tone.FAINT));
     }
 
     /// The cause of a fault is among the findings.
-    private static String summary(ProtectionState state) {
-        return state.isNotWorking() ? "not working, see below" : state.line();
+    private String protection(Protection protection) {
+        ProtectionState state = status.protections().of(protection);
+        String text = state.isNotWorking() ? "not working, see below" : state.line();
+        return fact(protection.label(), text, toneOf(state.kind()));
     }
 
-    private static String table(ServerTable servers) {
-        List<List<String>> lines = new ArrayList<>(List.of(HEADINGS));
-        for (ServerTable.Row row : servers.rows()) {
-            lines.add(List.of(
-                    row.name(),
-                    shown(row.instance()),
-                    shown(row.zone()),
-                    shown(row.version()),
-                    row.state(),
-                    lower(row.vote()),
-                    shown(row.lag())));
+    /// On a terminal, one line for each state.
+    private String protections() {
+        if (terminal.isPipe()) {
+            return fact("protections", status.protections().list(), Tone.PLAIN);
         }
-        StringBuilder format = new StringBuilder();
-        for (int column = 0; column < HEADINGS.size() - 1; column++) {
-            format.append("%-").append(width(lines, column) + 2).append('s');
-        }
-        return lines.stream()
-                .map(cells -> (format + "%s\n").formatted(cells.toArray()))
-                .collect(Collectors.joining());
+        Map<ProtectionState.Kind, List<String>> byKind = new EnumMap<>(ProtectionState.Kind.class);
+        status.protections().byLabel().forEach((label, state) -> byKind.computeIfAbsent(state.kind(), _ -> new ArrayList<>()).add(label));
+        StringBuilder lines = new StringBuilder();
+        byKind.forEach((kind, labels) -> {
+            String name = lines.isEmpty() ? "protections" : "";
+            lines.append(fact(name, kind.label() + ": " + String.join(", ", labels), toneOf(kind)));
+        });
+        return lines.toString();
     }
 
-    private static int width(List<List<String>> lines, int column) {
-        return lines.stream()
-                .mapToInt(cells -> cells.get(column).length())
-                .max()
-                .orElse(0);
+    private static Tone toneOf(ProtectionState.Kind kind) {
+        return kind == ProtectionState.Kind.ON ? Tone.PLAIN : Tone.of(kind);
     }
 
-    private static String findings(ClusterStatus status) {
+    private String fact(String name, String value, Tone tone) {
+        return terminal.row().cell(name, NAME_WIDTH, tone.ofRow()).text(UrlMasker.inText(value), tone);
+    }
+
+    private String findings() {
         if (status.findings().isEmpty()) {
-            return "ok: nothing to do\n";
+            return terminal.row().text("ok: nothing to do", Tone.GOOD);
         }
-        return status.findings().stream()
-                .map(finding -> lower(finding.level()) + ": " + finding.text() + ": see "
-                        + Docs.runbook(finding.section()) + "\n")
-                .collect(Collectors.joining());
+        return status.findings().stream().map(this::finding).collect(Collectors.joining());
     }
 
-    static String json(ClusterStatus status) {
-        AlarmFacts facts = status.facts();
-        return JsonText.of(JsonText.object(
-                "level", status.level(),
-                "leader", orNull(status.hasLeader()),
-                "waiting", orNull(status.waitsForDecision()),
-                "failureTolerance", orNull(facts.failureTolerance()),
-                "survivesZone", orNull(status.survivesZone()),
-                "servers",
-                        status.servers().rows().stream().map(StatusText::json).toList(),
-                "clients", orNull(status.clients()),
-                "snapshots", json(status.snapshots()),
-                "certificateDays", orNull(facts.certificateDays()),
-                "diskPercent", orNull(facts.diskPercent()),
-                "recovery", json(status.recovery()),
-                "protections", JsonText.protections(status.protections()),
-                "late", status.lateSubjects(),
-                "findings", status.findings().stream().map(StatusText::json).toList()));
-    }
-
-    private static Object json(ServerTable.Row row) {
-        return JsonText.object(
-                "name", row.name(),
-                "instance", orNull(row.instance()),
-                "zone", orNull(row.zone()),
-                "version", orNull(row.version()),
-                "gossip", row.state(),
-                "vote", row.vote(),
-                "lag", orNull(row.lag()));
-    }
-
-    private static Object json(ClusterStatus.Summary summary) {
-        return JsonText.object("good", summary.good(), "text", UrlMasker.inText(summary.text()));
-    }
-
-    private static Object json(ClusterStatus.Finding finding) {
-        return JsonText.object(
-                "level",
-                finding.level(),
-                "text",
-                UrlMasker.inText(finding.text()),
-                "runbook",
-                Docs.runbook(finding.section()));
-    }
-
-    private static Object orNull(Optional<?> value) {
-        return value.isPresent() ? value.get() : NullNode.getInstance();
+    private String finding(ClusterStatus.Finding finding) {
+        Tone tone = finding.level() == ClusterStatus.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
+        String runbook = "see " + Docs.runbook(finding.section());
+        String remedy = finding.firstStep().map(step -> step + ", and " + runbook).orElse(runbook);
+        return terminal.row()
+                .cell(lower(finding.level()) + ":", 0, tone)
+                .finding(UrlMasker.inText(finding.text()), remedy);
     }
 
     private static String shown(Optional<?> value) {
         return value.map(Object::toString).orElse(UNKNOWN);
-    }
-
-    private static String yesOrNo(boolean holds) {
-        return holds ? "yes" : "no";
     }
 
     private static String lower(Enum<?> value) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "wait",
         customSynopsis = "consul-launcher " + WaitCommand.SYNOPSIS,
-        description = "Wait until the local agent is ready, then become the command after --, if there is one.")
+        description = {"Wait until the local agent is ready.", "Then runs COMMAND, if you give one."})
 final class WaitCommand implements Callable<Integer> {
 
     static final String SYNOPSIS = "wait [--timeout 60s] [-- COMMAND…]";

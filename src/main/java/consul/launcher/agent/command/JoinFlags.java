@@ -59,7 +59,7 @@ record JoinFlags(
         if (!joinsAddressesOnly()) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.byDefault("a join by address is retried soon"), "-retry-interval=2s"));
+        return List.of(Flag.of(Origin.byDefault("retries a failed join sooner"), "-retry-interval=2s"));
     }
 
     /// The note for an overridden tag; none if it isn't set.

@@ -28,7 +28,7 @@ record RoleFlags(AgentDefinition agent) {
         if (!agent.isServer() || agent.variables().ui().isPresent()) {
             return List.of();
         }
-        return List.of(Flag.of(Origin.byDefault("a server has it"), "-ui"));
+        return List.of(Flag.of(Origin.byDefault("for servers"), "-ui"));
     }
 
     /// Left out if `-bootstrap` is set, since Consul accepts only one of the two.

@@ -52,20 +52,24 @@ public record AgentExam(
     private static final String IF_LATE =
             "it runs, and may only be busy: look at the machine's load, and ask again; restart it only if it hangs";
 
-    private static final String IF_CLOSED = "start it, and look at its log; if it listens elsewhere, set"
-            + " CONSUL_HTTP_ADDR; for HTTPS, CONSUL_CACERT, and CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY if it asks for a"
-            + " certificate";
+    private static final String IF_CLOSED = "start it, and look at its log. If it listens elsewhere, set"
+            + " CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
+            + " and CONSUL_CLIENT_KEY";
+
+    private static final String IF_NO_LEADER = "run 'consul members'. If too few servers are alive, run"
+            + " 'consul-launcher recovery status' on a server for the next step. If no other server is listed, this"
+            + " agent hasn't joined: check the tag and the security group (TCP 8300, TCP and UDP 8301)";
 
     /// @param agents the arguments of each agent that the user may mean
     public void run(List<List<String>> agents) {
         if (!settings.problems(Part.CONSUL_API).isEmpty()) {
-            report.skipped("agent", "not asked before the settings are right");
+            report.skipped("agent", "not asked until the settings are right");
             return;
         }
         List<Problem> tokenProblems = new ArrayList<>();
         ConsulApiSettings api = settings.consulApi().withTokenOfFile(tokenProblems::add);
         if (!tokenProblems.isEmpty()) {
-            tokenProblems.forEach(problem -> report.problem("agent", problem.line()));
+            tokenProblems.forEach(problem -> report.problem("agent", problem));
             return;
         }
         List<Problem> reachedLimits = new CopyOnWriteArrayList<>();
@@ -103,9 +107,7 @@ public record AgentExam(
             report.problem(
                     "leader",
                     "the agent knows no leader",
-                    "see 'consul members': no server there means it hasn't joined (tag, security group: TCP 8300,"
-                            + " TCP and UDP 8301); too few servers means no quorum: on a server,"
-                            + " consul-launcher recovery status names the next step");
+                    IF_NO_LEADER);
             return;
         }
         Optional<String> outOfReach =
@@ -151,7 +153,7 @@ public record AgentExam(
             report.warning(
                     "servers",
                     "more are alive than the cluster expects, and no gossip key (CONSUL_ENCRYPT) keeps another"
-                            + " cluster out: unless servers are being replaced, " + runbook);
+                            + " cluster out", "unless servers are being replaced, " + runbook);
         }
     }
 

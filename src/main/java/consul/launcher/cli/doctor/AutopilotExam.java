@@ -26,7 +26,7 @@ record AutopilotExam(ConsulClient agent, DoctorReport report) {
         if (minQuorum.isTooHigh()) {
             report.problem(TOPIC, found, remedy);
         } else if (actual < wanted && size >= AgentDefinition.SMALLEST_REDUNDANT_CLUSTER) {
-            report.warning(TOPIC, found + ", so a server that is cut off for seconds loses its vote: " + remedy);
+            report.warning(TOPIC, found + ", so a server that is cut off for seconds loses its vote", remedy);
         } else {
             report.ok(TOPIC, found);
         }

@@ -89,11 +89,11 @@ public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleep
         if (match.fault().isPresent()) {
             report.problem(TOPIC, match.fault().get());
         } else if (match.difference().isPresent()) {
-            report.warning(TOPIC, match.difference().get().what() + ": Consul may still repair that, so ask again");
+            report.warning(TOPIC, match.difference().get().what(), "Consul may still repair that, so ask again");
         } else {
             report.ok(
                     TOPIC,
-                    "has the node " + seen.node().name() + ", with the agent's services that the token may read");
+                    "has the node " + seen.node().name() + " and its services, as far as the token may read them");
         }
     }
 

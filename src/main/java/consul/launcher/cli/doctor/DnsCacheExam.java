@@ -37,7 +37,7 @@ record DnsCacheExam(ConsulClient agent, boolean isCacheOn, DoctorReport report) 
         if (isCacheOn) {
             report.problem(TOPIC, problem);
         } else {
-            report.warning(TOPIC, "this agent runs without its DNS cache, since " + problem.line());
+            report.warning(TOPIC, "this agent runs without its DNS cache, since " + problem.what(), problem.remedy());
         }
     }
 }

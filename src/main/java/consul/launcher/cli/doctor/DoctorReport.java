@@ -1,46 +1,56 @@
 package consul.launcher.cli.doctor;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+import consul.launcher.cli.terminal.Row;
+import consul.launcher.cli.terminal.Tone;
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LauncherContext;
 import java.util.List;
 
-/// The output of `doctor`: one line for each finding, printed at once, with secrets in URLs masked.
+/// The output of `doctor`: one row for each finding, printed at once, and then a verdict. Secrets in URLs are masked.
 public final class DoctorReport {
 
-    /// Topic, state and text.
-    private static final String ROW = "%-11s %-8s %s\n";
+    private static final int TOPIC_WIDTH = 12;
+    private static final int STATE_WIDTH = 9;
 
     private final LauncherContext context;
-    private boolean foundProblem;
+    private final Terminal terminal;
+    private final Set<String> withProblem = new LinkedHashSet<>();
+    private final Set<String> withWarning = new LinkedHashSet<>();
 
     public DoctorReport(LauncherContext context) {
         this.context = context;
+        this.terminal = Terminal.of(context);
     }
 
     public void ok(String topic, String seen) {
-        print(topic, "ok", seen);
+        print(topic, "ok", Tone.GOOD, seen, "");
     }
 
     public void skipped(String topic, String why) {
-        print(topic, "-", why);
+        print(topic, "-", Tone.FAINT, why, "");
     }
 
     public void warning(String topic, String seen) {
-        print(topic, "warning", seen);
+        warning(topic, seen, "");
+    }
+
+    public void warning(String topic, String seen, String remedy) {
+        withWarning.add(topic);
+        print(topic, "warning", Tone.WARNING, seen, remedy);
     }
 
     /// A problem whose text includes its remedy.
     public void problem(String topic, String seen) {
-        foundProblem = true;
-        print(topic, "problem", seen);
+        problem(topic, seen, "");
     }
 
     public void problem(String topic, String seen, String remedy) {
-        problem(topic, seen);
-        if (!remedy.isEmpty()) {
-            context.print(ROW.formatted("", "", "→ " + UrlMasker.inText(remedy)));
-        }
+        withProblem.add(topic);
+        print(topic, "problem", Tone.BAD, seen, remedy);
     }
 
     public void problem(String topic, Problem problem) {
@@ -55,12 +65,36 @@ public final class DoctorReport {
         problems.forEach(problem -> problem(topic, problem));
     }
 
-    public int exitCode() {
-        return foundProblem ? 1 : 0;
+    /// Prints the last line. It has none of the rows' state words, since scripts search for those and count them.
+    public void verdict() {
+        if (!withProblem.isEmpty()) {
+            printVerdict("failed, see above: " + String.join(", ", withProblem), Tone.BAD);
+        } else if (!withWarning.isEmpty()) {
+            printVerdict("passed, but see above: " + String.join(", ", withWarning), Tone.WARNING);
+        } else {
+            printVerdict("passed, nothing to do", Tone.GOOD);
+        }
     }
 
-    private void print(String topic, String state, String text) {
-        String oneLine = UrlMasker.inText(text).replaceAll("\\s+", " ");
-        context.print(ROW.formatted(topic, state, oneLine));
+    public int exitCode() {
+        return withProblem.isEmpty() ? 0 : 1;
+    }
+
+    boolean isPipe() {
+        return terminal.isPipe();
+    }
+
+    private void printVerdict(String text, Tone tone) {
+        String gap = isPipe() ? "" : "\n";
+        context.print(gap + terminal.row().cell("verdict:", 0, tone).text(text, tone));
+    }
+
+    private void print(String topic, String state, Tone tone, String seen, String remedy) {
+        Row row = terminal.row().cell(topic, TOPIC_WIDTH, tone.ofRow()).cell(state, STATE_WIDTH, tone);
+        context.print(remedy.isEmpty() ? row.text(shown(seen), tone.ofRow()) : row.finding(shown(seen), shown(remedy)));
+    }
+
+    private static String shown(String text) {
+        return UrlMasker.inText(text).replaceAll("\\s+", " ");
     }
 }

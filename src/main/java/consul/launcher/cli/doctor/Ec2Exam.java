@@ -48,7 +48,7 @@ public final class Ec2Exam {
             return;
         }
         if (agent.tag().isEmpty()) {
-            report.skipped(TOPIC, "not asked before TAG_KEY and TAG_VALUE are both set");
+            report.skipped(TOPIC, "not asked until TAG_KEY and TAG_VALUE are both set");
             return;
         }
         if (agent.region().isEmpty() && identity.region().isEmpty()) {
@@ -57,7 +57,7 @@ public final class Ec2Exam {
         }
         settings.problems(Part.PROXY).forEach(this::reportOnce);
         if (!settings.problems(Part.EC2_API).isEmpty()) {
-            report.skipped(TOPIC, "not asked before the settings are right");
+            report.skipped(TOPIC, "not asked until the settings are right");
             return;
         }
         search(agent.tag().get());
@@ -101,7 +101,7 @@ public final class Ec2Exam {
                     warnOfLongList(tag.key() + "=" + tag.value(), instances);
                     new BlockingInstances(instances)
                             .stopped()
-                            .ifPresent(problem -> report.warning("tag", problem.line()));
+                            .ifPresent(problem -> report.warning("tag", problem.what(), problem.remedy()));
                 }
             }
         } catch (IllegalArgumentException | AwsException e) {
@@ -115,8 +115,8 @@ public final class Ec2Exam {
             long limit = ClusterObserver.Limits.CONSUL_STOPPED.ec2().toSeconds();
             report.warning(
                     "tag",
-                    "%d instances carry %s, and a quorum recovery fails if EC2 needs more than %d s to list them: %s"
-                            .formatted(count, tag, limit, Ec2Client.TAG_ONLY_SERVERS));
+                    "%d instances carry %s, and a quorum recovery fails if EC2 needs more than %d s to list them"
+                            .formatted(count, tag, limit), Ec2Client.TAG_ONLY_SERVERS);
         }
     }
 
@@ -125,7 +125,7 @@ public final class Ec2Exam {
                 .filter(it -> it.state() == State.PENDING || it.state() == State.RUNNING)
                 .count();
         if (running > 0) {
-            report.ok("tag", running + " running with " + tag);
+            report.ok("tag", running + (running == 1 ? " running instance has " : " running instances have ") + tag);
         } else {
             report.problem("tag", TagSearch.nobodyCarries(tag, instances));
         }

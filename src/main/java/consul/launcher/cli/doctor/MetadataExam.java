@@ -45,7 +45,7 @@ public record MetadataExam(MetadataSettings settings, IdentityRule rule, DoctorR
     private static String describe(Identity identity) {
         return Stream.of(identity.nodeName(), identity.address(), identity.region())
                 .flatMap(Optional::stream)
-                .map(fact -> fact.value() + " (" + fact.origin().describe() + ")")
+                .map(fact -> fact.value() + " (" + fact.origin().detail() + ")")
                 .collect(Collectors.joining(", "));
     }
 }

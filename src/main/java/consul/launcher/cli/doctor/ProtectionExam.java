@@ -1,5 +1,6 @@
 package consul.launcher.cli.doctor;
 
+import java.util.ArrayList;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.start.context.RunningSetup;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Collects what the other checks find out about the protections' prerequisites, and prints one line for each
+/// Collects what the other checks find out about the protections' prerequisites, and prints the state of each
 /// protection.
 public final class ProtectionExam {
 
@@ -47,11 +48,37 @@ public final class ProtectionExam {
     public void run() {
         setup.variablesWithoutEffect().ifPresent(text -> report.warning("entry point", text));
         Protections known = ProtectionRules.decide(setup.agent(), observed);
-        whyRecoveryIsUnknown
+        Protections all = whyRecoveryIsUnknown
                 .map(why -> known.withUnknown(Protection.RECOVERY, why))
-                .orElse(known)
-                .states()
-                .forEach(this::print);
+                .orElse(known);
+        if (report.isPipe()) {
+            all.states().forEach(this::print);
+        } else {
+            printFolded(all);
+        }
+    }
+
+    /// The protections that are off for an ordinary reason share a row, so that they don't hide a finding.
+    private void printFolded(Protections all) {
+        List<String> notSet = new ArrayList<>();
+        List<String> forServers = new ArrayList<>();
+        all.states().forEach((protection, state) -> {
+            if (state.isNotSet()) {
+                notSet.add(protection.label());
+            } else if (state.equals(ProtectionRules.SERVERS_ONLY)) {
+                forServers.add(protection.label());
+            } else {
+                print(protection, state);
+            }
+        });
+        printOff("not configured", notSet);
+        printOff("only for servers", forServers);
+    }
+
+    private void printOff(String why, List<String> labels) {
+        if (!labels.isEmpty()) {
+            report.skipped("off", why + ": " + String.join(", ", labels));
+        }
     }
 
     private void print(Protection protection, ProtectionState state) {

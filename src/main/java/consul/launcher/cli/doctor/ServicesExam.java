@@ -63,7 +63,7 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
             report.warning(
                     TOPIC,
                     "this agent has no default token, so with the policy deny the catalog gets no change of " + ids
-                            + ", unless their definitions have a token: " + WAY_OUT);
+                            + ", unless their definitions have a token", WAY_OUT);
         }
     }
 
@@ -74,7 +74,7 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
         if (allows && !explicit.has("acl.tokens.dns")) {
             report.warning(
                     "dns",
-                    "this agent has no default token, so with the policy deny its DNS finds nothing: " + WAY_OUT);
+                    "this agent has no default token, so with the policy deny its DNS finds nothing", WAY_OUT);
         }
     }
 }

@@ -32,10 +32,10 @@ public record SettingsExam(
         }
         Path config = container.configDirectory().value();
         report.problemsOrOk("directories", ofDirectories, planned.dataDirectory() + " and " + config);
-        others.forEach(problem -> report.problem("settings", problem.line()));
+        others.forEach(problem -> report.problem("settings", problem));
         if (others.isEmpty()) {
             boolean server = planned.role().equals(Optional.of(AgentRole.SERVER));
-            report.ok("settings", "of agent as a " + (server ? "server" : "client"));
+            report.ok("settings", "valid for a " + (server ? "server" : "client"));
         }
     }
 

@@ -105,7 +105,7 @@ record InstanceIdentityReader(MetadataSettings settings, MetadataClient client, 
         if (!format.test(text)) {
             return Optional.empty();
         }
-        return Optional.of(new Sourced<>(text, origin("instance-identity document " + key)));
+        return Optional.of(new Sourced<>(text, origin(key)));
     }
 
     private Sourced<String> readIpv4OrIpv6() throws IdentityException {

@@ -41,7 +41,7 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
         if (since.isEmpty()) {
             return identity;
         }
-        Origin origin = Origin.byDefault("its raft directory was empty then");
+        Origin origin = Origin.byDefault("marks a server without data, for a restore");
         return identity.withNodeMeta(
                 AgentSelf.EMPTY_SINCE, new Sourced<>(since.get().toString(), origin));
     }
@@ -52,7 +52,7 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
         if (!safeguards.has(Safeguard.BOOTSTRAP_WAIT) || !lacksRaftData()) {
             return List.of();
         }
-        Origin origin = Origin.byDefault("without raft data it only joins, until no earlier cluster can exist");
+        Origin origin = Origin.byDefault("a new server bootstraps only after an earlier cluster is ruled out");
         return List.of(Flag.of(origin, AgentArguments.NO_BOOTSTRAP));
     }
 

@@ -42,7 +42,7 @@ public final class ProtectionRules {
     static final ProtectionState DEV_MODE = off("this agent runs with -dev");
 
     static final String IN_EXEC_MODE = "with CONSUL_LAUNCHER_MODE=exec no launcher keeps running to do it";
-    private static final ProtectionState SERVERS_ONLY = off("it is for servers");
+    public static final ProtectionState SERVERS_ONLY = off("it is for servers");
 
     private final AgentSetup agent;
     private final Settings settings;

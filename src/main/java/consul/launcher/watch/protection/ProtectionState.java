@@ -1,5 +1,7 @@
 package consul.launcher.watch.protection;
 
+import java.util.Map;
+import java.util.List;
 /// Whether a protection works on one agent.
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
@@ -47,6 +49,16 @@ public record ProtectionState(Kind kind, String text) {
 
     public boolean isNotWorking() {
         return kind == Kind.NOT_WORKING;
+    }
+
+    /// Whether it is off only because its variables aren't set.
+    public boolean isNotSet() {
+        return kind == Kind.OFF && text.endsWith(" not set");
+    }
+
+    /// One line for each state, with its name.
+    public static List<String> lines(Map<String, ProtectionState> byLabel) {
+        return byLabel.entrySet().stream().map(entry -> entry.getKey() + " " + entry.getValue().line()).toList();
     }
 
     /// Such as `off: CONSUL_SNAPSHOT_URL is not set`.

@@ -57,8 +57,10 @@ public record Protections(Map<Protection, ProtectionState> states) {
         return notWorking().stream().map(this::line).toList();
     }
 
-    public List<String> lines() {
-        return states.keySet().stream().map(this::line).toList();
+    public Map<String, ProtectionState> byLabel() {
+        Map<String, ProtectionState> labelled = new LinkedHashMap<>();
+        states.forEach((protection, state) -> labelled.put(protection.label(), state));
+        return labelled;
     }
 
     /// Its state with its name, such as `hooks not working: …`.

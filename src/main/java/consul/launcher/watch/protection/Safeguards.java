@@ -1,5 +1,6 @@
 package consul.launcher.watch.protection;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,9 +18,13 @@ public record Safeguards(Map<Safeguard, ProtectionState> states) {
 
     /// One line for each safeguard that isn't on, with the reason.
     public List<String> missing() {
-        return states.entrySet().stream()
-                .filter(entry -> !entry.getValue().isOn())
-                .map(entry -> entry.getKey().label() + " " + entry.getValue().line())
-                .toList();
+        return ProtectionState.lines(missingByLabel());
+    }
+
+    public Map<String, ProtectionState> missingByLabel() {
+        Map<String, ProtectionState> missing = new LinkedHashMap<>();
+        states.forEach((safeguard, state) -> missing.put(safeguard.label(), state));
+        missing.values().removeIf(ProtectionState::isOn);
+        return missing;
     }
 }

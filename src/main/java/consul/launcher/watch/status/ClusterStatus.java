@@ -38,6 +38,9 @@ public record ClusterStatus(
     /// The reason given for a protection that is unknown because its request timed out.
     public static final String LATE = "no answer in time";
 
+    private static final String ASK_RECOVERY = "run 'consul-launcher recovery status' on a server";
+    private static final String READ_PLAN = "read it with 'consul-launcher recovery plan'";
+
     /// The thresholds of the templates' alarms.
     private static final int FEWEST_CERTIFICATE_DAYS = 30;
 
@@ -70,7 +73,13 @@ public record ClusterStatus(
     public record Summary(boolean good, String text) {}
 
     /// @param section the runbook's section for this finding
-    public record Finding(Level level, String text, String section) {}
+    /// @param firstStep what to do at once, if that is one command
+    public record Finding(Level level, String text, String section, Optional<String> firstStep) {
+
+        Finding(Level level, String text, String section) {
+            this(level, text, section, Optional.empty());
+        }
+    }
 
     public Summary snapshots() {
         ProtectionState state = protections.of(Protection.SNAPSHOTS);
@@ -130,7 +139,8 @@ public record ClusterStatus(
         ofLeader().ifPresent(found::add);
         otherCluster.ifPresent(text -> found.add(warning(text, "another-cluster")));
         if (facts.waitsForDecision()) {
-            found.add(new Finding(Level.CRITICAL, whatWaits(), "waiting"));
+            Optional<String> firstStep = facts.hasLeader() ? Optional.empty() : Optional.of(READ_PLAN);
+            found.add(new Finding(Level.CRITICAL, whatWaits(), "waiting", firstStep));
         }
         facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
@@ -170,7 +180,7 @@ public record ClusterStatus(
         }
         return hasLeader().orElse(true)
                 ? Optional.empty()
-                : Optional.of(new Finding(Level.CRITICAL, "this agent knows no leader", "no-leader"));
+                : Optional.of(new Finding(Level.CRITICAL, "this agent knows no leader", "no-leader", Optional.of(ASK_RECOVERY)));
     }
 
     private Optional<Finding> ofLateAnswers() {

@@ -78,10 +78,10 @@ final class Ec2IdentityTest {
 
         Identity identity = found(find(EnumSet.complementOf(EnumSet.of(IdentityField.IPV6_ADDRESS))));
 
-        Optional<Sourced<String>> id = known(MetadataMock.INSTANCE, "instance-identity document instanceId");
+        Optional<Sourced<String>> id = known(MetadataMock.INSTANCE, "instanceId");
         assertEquals(id, identity.nodeName());
-        assertEquals(known("10.0.1.23", "instance-identity document privateIp"), identity.address());
-        assertEquals(known("eu-west-1", "instance-identity document region"), identity.region());
+        assertEquals(known("10.0.1.23", "privateIp"), identity.address());
+        assertEquals(known("eu-west-1", "region"), identity.region());
         assertEquals(
                 "[availability-zone=eu-west-1a, instance-type=m7g.large, instance-id=i-0123456789abcdef0]",
                 identity.nodeMeta().entrySet().stream()

@@ -1,0 +1,85 @@
+package consul.launcher.cli.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// One row of output: some cells, and then a text that is wrapped in its own column.
+///
+/// picocli's `TextTable` also breaks lines within flags and paths, which then can't be copied.
+public final class Row {
+
+    /// A text with less room than this begins on the next line.
+    private static final int NARROWEST_TEXT = 20;
+
+    private static final int INDENT_ON_NEXT_LINE = 4;
+
+    private final Terminal terminal;
+    private final StringBuilder cells = new StringBuilder();
+    private int column;
+
+    Row(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /// The length of the longest text; 0 if there is none.
+    public static int widthOf(List<String> texts) {
+        return texts.stream().mapToInt(String::length).max().orElse(0);
+    }
+
+    public Row indent(int width) {
+        cells.repeat(' ', width);
+        column += width;
+        return this;
+    }
+
+    /// @param width includes the gap to the next cell. A longer text is followed by one space
+    public Row cell(String text, int width, Tone tone) {
+        cells.append(terminal.paint(text, tone));
+        column += text.length();
+        return indent(Math.max(1, width - text.length()));
+    }
+
+    /// Ends the row after its cells.
+    public String end() {
+        return cells.toString().stripTrailing() + "\n";
+    }
+
+    /// Ends the row with a text, and returns its lines.
+    public String text(String text, Tone tone) {
+        int room = terminal.width() - column;
+        if (room < Math.min(text.length(), NARROWEST_TEXT) && column > INDENT_ON_NEXT_LINE) {
+            String above = cells.toString().isBlank() ? "" : end();
+            return above + terminal.row().indent(INDENT_ON_NEXT_LINE).text(text, tone);
+        }
+        return wrap(text, room).stream()
+                .map(line -> terminal.paint(line, tone))
+                .collect(Collectors.joining("\n" + " ".repeat(column), cells, "\n"));
+    }
+
+    /// Ends the row with what is wrong and what to do. On a terminal the remedy has a line of its own.
+    public String finding(String what, String remedy) {
+        if (terminal.isPipe()) {
+            return text(what + ": " + remedy, Tone.PLAIN);
+        }
+        Row below = terminal.row().indent(column).cell("→", 2, Tone.HEADING);
+        return text(what, Tone.PLAIN) + below.text(remedy, Tone.PLAIN);
+    }
+
+    /// Breaks only at spaces, so a word that is longer than `room` stays whole.
+    private static List<String> wrap(String text, int room) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (rest.length() > room) {
+            int lastThatFits = rest.lastIndexOf(' ', room);
+            int space = lastThatFits > 0 ? lastThatFits : rest.indexOf(' ', 1);
+            if (space < 0) {
+                break;
+            }
+            lines.add(rest.substring(0, space));
+            rest = rest.substring(space + 1);
+        }
+        lines.add(rest);
+        return lines;
+    }
+}
