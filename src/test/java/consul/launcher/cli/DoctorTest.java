@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import consul.launcher.host.container.CommandRunner;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,6 +117,30 @@ final class DoctorTest {
     }
 
     @Test
+    void endsWithAVerdictThatNoSearchForAStateFinds() {
+        assertEquals(0, doctor(), this::said);
+
+        String last = said().lines().toList().getLast();
+        assertTrue(last.startsWith("verdict: passed"), last);
+        assertFalse(last.matches(".*(ok|warning|problem).*"), last);
+    }
+
+    @Test
+    void foldsWhatIsMerelyOffOnATerminalButKeepsAnUnusualReason() throws IOException {
+        Path descriptors = Files.createDirectory(home.resolve("proc/self/fd"));
+        Files.createSymbolicLink(descriptors.resolve("1"), Path.of("/dev/pts/0"));
+        line.help = new CommandRunner.Result(0, "24 120");
+        variables.put("NO_COLOR", "1");
+        variables.put("CONSUL_LAUNCHER_MODE", "exec");
+
+        doctor();
+
+        assertTrue(said().contains("not configured: gossip key, ACLs, TLS\n"), this::said);
+        assertTrue(said().contains("only for servers: recovery, snapshots, restore, hooks, alarms\n"), this::said);
+        assertTrue(line("rejoin").contains("off: with CONSUL_LAUNCHER_MODE=exec"), this::said);
+    }
+
+    @Test
     void callsABindAddressThatConsulWillRefuseAProblem() {
         assertEquals(1, doctor("agent", "-bind=eth0"), this::said);
         assertTrue(line("settings").matches("(?s)problem .*CONSUL_BIND_INTERFACE.*"), this::said);
@@ -163,8 +189,8 @@ final class DoctorTest {
             CONSUL_HTTP_TOKEN_FILE=/missing           | agent       | CONSUL_HTTP_TOKEN_FILE: can't read /missing | ``
             CONSUL_ACL_AGENT_TOKEN={"a":"b"}          | settings    | CONSUL_ACL_AGENT_TOKEN holds no ACL token | SecretID
             CONSUL_HTTP_ADDR=consul.invalid:8500      | agent       | consul.invalid:8500: unknown host | set CONSUL_HTTP_ADDR
-            CONSUL_HTTP_SSL=true CONSUL_CAPATH=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CAPATH | → correct the CONSUL_…
-            CONSUL_HTTP_SSL=true CONSUL_CACERT=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CACERT | → correct the CONSUL_…
+            CONSUL_HTTP_SSL=true CONSUL_CAPATH=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CAPATH | : correct the CONSUL_…
+            CONSUL_HTTP_SSL=true CONSUL_CACERT=HOME/x | agent       | can't read certificates from HOME/x: no such file or directory; correct CONSUL_CACERT | : correct the CONSUL_…
             TAG_VALUE=-                               | settings    | TAG_KEY is set without TAG_VALUE | ``
             """)
     void tellsWhatIsWrongWithAVariable(String changes, String thing, String seen, String todo) {
@@ -174,11 +200,11 @@ final class DoctorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            TAG_VALUE=-                            | EC2 API | not asked before TAG_KEY and TAG_VALUE are both set
+            TAG_VALUE=-                            | EC2 API | not asked until TAG_KEY and TAG_VALUE are both set
             TAG_VALUE=- TAG_KEY=-                  | EC2 API | not needed: TAG_KEY is not set
-            AWS_ENDPOINT_URL_EC2=ec2.amazonaws.com | EC2 API | not asked before the settings are right
-            CONSUL_HTTP_ADDR=ftp://10.0.0.1        | agent   | not asked before the settings are right
-            CONSUL_SERVER=yes                      | ports   | not known before the settings are right
+            AWS_ENDPOINT_URL_EC2=ec2.amazonaws.com | EC2 API | not asked until the settings are right
+            CONSUL_HTTP_ADDR=ftp://10.0.0.1        | agent   | not asked until the settings are right
+            CONSUL_SERVER=yes                      | ports   | not checked until the settings are right
             """)
     void leavesOutWhatItCannotLookAt(String changes, String thing, String why) {
         change(changes);
@@ -410,7 +436,7 @@ final class DoctorTest {
     void tellsThatTheRegionIsNone() {
         variables.remove("AWS_ENDPOINT_URL_EC2");
         line.identity = (_, _) -> new IdentityLookup.Found(known("no region", NetworkMode.UNKNOWN));
-        assertProblem("EC2 API", "no region", "→ correct AWS_REGION");
+        assertProblem("EC2 API", "no region", ": correct AWS_REGION");
     }
 
     @Test
@@ -490,7 +516,7 @@ final class DoctorTest {
                 "data",
                 "the data in " + home.resolve("data") + " is that of i-0aa00000000000002, and this is"
                         + " i-0aa00000000000001",
-                "→ stop this agent, empty " + home.resolve("data"));
+                ": stop this agent, empty " + home.resolve("data"));
         Files.writeString(owner, "i-0aa00000000000001\n");
         line.out.clear();
         assertEquals(0, doctor(), this::said);
@@ -541,7 +567,7 @@ final class DoctorTest {
         runAgent("-server", "-bootstrap-expect=3");
         variables.put("BOOTSTRAP_EXPECT", "3");
         assertEquals(0, doctor(), this::said);
-        assertTrue(line("settings").contains("as a server"), this::said);
+        assertTrue(line("settings").contains("for a server"), this::said);
         assertTrue(line("ports").startsWith("-"), this::said);
     }
 
@@ -601,7 +627,7 @@ final class DoctorTest {
             default -> Files.writeString(home.resolve("etc/none"), "");
         }
         assertEquals(1, by.equals("argument") ? doctor("agent", "-server") : doctor("agent"), this::said);
-        assertTrue(line("settings").contains("as a server"), this::said);
+        assertTrue(line("settings").contains("for a server"), this::said);
     }
 
     @ParameterizedTest
@@ -634,18 +660,16 @@ final class DoctorTest {
                 .filter(each -> !each.contains(" not working: "))
                 .count();
         assertEquals(0, others, this::said);
+        assertTrue(line("verdict:").startsWith("failed") && line("verdict:").contains(thing), this::said);
     }
 
-    /// What is said of a thing, with the line of what to do.
+    /// What is said of a thing, with what to do.
     private String line(String thing) {
-        List<String> lines = said().lines().toList();
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).startsWith(thing + " ")) {
-                String todo = i + 1 < lines.size() && lines.get(i + 1).contains("→") ? lines.get(i + 1) : "";
-                return lines.get(i).substring(thing.length()).strip() + todo;
-            }
-        }
-        return "";
+        return said().lines()
+                .filter(each -> each.startsWith(thing + " "))
+                .map(each -> each.substring(thing.length()).strip())
+                .findFirst()
+                .orElse("");
     }
 
     private String said() {

@@ -98,6 +98,18 @@ final class StatusTest {
         assertEquals(2, said.exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | true  | 1 more failed server, or the loss of a zone
+            2 | false | 2 more failed servers, but not the loss of a zone
+            1 |       | 1 more failed server; the zones are unknown
+            0 | false | no further failure
+              | false | unknown
+            """)
+    void saysWhatTheQuorumSurvives(Integer failures, Boolean zone, String expected) {
+        assertEquals(expected, StatusText.tolerance(Optional.ofNullable(failures), Optional.ofNullable(zone)));
+    }
+
     @Test
     void waitsByDefaultForAnAgentThatHoldsItsAnswerForSeconds() throws IOException {
         own.leader = "";

@@ -1,0 +1,69 @@
+package consul.launcher.cli.terminal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Running;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The commands on a real terminal, that of util-linux's `script`. No agent answers.
+final class TerminalOutputProcessIT {
+
+    private static final String COLOUR = "\033[";
+
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plan agent -server", "doctor agent -server", "status", "help", "snapshot restore --help"})
+    void wrapsAndColoursButKeepsTheExitCode(String words) {
+        Running.Finished shown = onTerminal(80, words).run();
+        Running.Finished piped = withoutEc2(Command.launcher(words.split(" ", -1))).run();
+
+        assertTrue(shown.stdout().contains(COLOUR), shown::toString);
+        assertFalse(piped.stdout().contains(COLOUR), piped::toString);
+        assertEquals(piped.exitCode(), shown.exitCode(), shown::toString);
+        String plain = shown.stdout().replaceAll("\033\\[[0-9;]+m", "");
+        // A path stays whole, and these depend on the checkout.
+        assertTrue(plain.lines().allMatch(line -> line.length() <= 80 || line.contains("/")), plain);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NO_COLOR", "TERM"})
+    void leavesTheColoursOutOnRequest(String variable) {
+        String shown = onTerminal(80, "status").with(variable, "dumb").run().stdout();
+
+        assertTrue(shown.contains("→ see"), shown);
+        assertFalse(shown.contains(COLOUR), shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plan agent -server", "help"})
+    void takesATerminalWithoutASizeForAPipe(String words) {
+        String piped = withoutEc2(Command.launcher(words.split(" ", -1))).run().exits(0).stdout();
+
+        assertEquals(piped, onTerminal(0, words).run().stdout().replace("\r", ""));
+    }
+
+    private Command onTerminal(int columns, String words) {
+        String line = "stty cols %d; exec \"$LAUNCHER\" %s 2>/dev/null".formatted(columns, words);
+        return withoutEc2(Command.of("script", "-qec", line, "/dev/null"))
+                .with("LAUNCHER", Command.LAUNCHER.resolve("consul-launcher"))
+.with("JAVA_HOME", System.getProperty("java.home"))
+                .with("TERM", "xterm")
+                .with("NO_COLOR", "");
+    }
+
+    private Command withoutEc2(Command command) {
+        return command.without("CONSUL_", "TAG_", "BOOTSTRAP_").with("CONSUL_METADATA", "none")
+                .with("CONSUL_DISABLE_PERM_MGMT", "true")
+                .with("CONSUL_HTTP_ADDR", "unix://" + home.resolve("none"))
+                .with("CONSUL_DATA_DIR", home.toString())
+                .with("CONSUL_CONFIG_DIR", home.toString());
+    }
+}
