@@ -1,6 +1,5 @@
 package consul.launcher.cli;
 
-import picocli.CommandLine.ParseResult;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.start.context.LaunchException;
@@ -19,6 +18,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;

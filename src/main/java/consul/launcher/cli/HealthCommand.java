@@ -33,7 +33,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         customSynopsis = "consul-launcher health",
-        description = {"Check the local agent, as the health check in ECS.", "Exits with 1 until a client is ready or a server votes.", "After that, it exits with 1 only if a restart can help."})
+        description = {
+            "Check the local agent, as the health check in ECS.",
+            "Exits with 1 until a client is ready or a server votes.",
+            "After that, it exits with 1 only if a restart can help."
+        })
 final class HealthCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);

@@ -67,7 +67,8 @@ final class HelpCommand implements Callable<Integer> {
         all.addSubcommand(unparsed(
                 "plan",
                 "[ARGS…] [--json]",
-                "Print what run would do, and where each flag comes from.", "Changes nothing."));
+                "Print what run would do, and where each flag comes from.",
+                "Changes nothing."));
         all.addSubcommand(CommandParser.of(new HealthCommand(context)));
         all.addSubcommand(CommandParser.of(new ReadyCommand(context)));
         all.addSubcommand(CommandParser.of(new WaitCommand(context)));
@@ -75,7 +76,8 @@ final class HelpCommand implements Callable<Integer> {
         all.addSubcommand(unparsed(
                 "doctor",
                 "[agent ARGS…]",
-                "Check everything that an agent needs, and say what to do.", "Exits with 1 if it finds a problem."));
+                "Check everything that an agent needs, and say what to do.",
+                "Exits with 1 if it finds a problem."));
         all.addSubcommand(CommandParser.of(new RecoveryCommand(context)));
         all.addSubcommand(CommandParser.of(new SnapshotCommand(context)));
         all.addSubcommand(CommandParser.of(new VersionCommand(context)));
@@ -85,8 +87,8 @@ final class HelpCommand implements Callable<Integer> {
 
     /// The help of a command whose arguments are Consul's, which picocli never parses.
     private static CommandSpec unparsed(String name, String arguments, String... description) {
-List<String> lines = new ArrayList<>(List.of(description));
-lines.add("The arguments are those of docker-entrypoint.sh, such as: agent -server");
+        List<String> lines = new ArrayList<>(List.of(description));
+        lines.add("The arguments are those of docker-entrypoint.sh, such as: agent -server");
         CommandSpec command = CommandSpec.create().name(name);
         command.usageMessage()
                 .synopsisHeading("usage: ")

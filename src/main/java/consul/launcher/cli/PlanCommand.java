@@ -1,9 +1,8 @@
 package consul.launcher.cli;
 
-import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.agent.config.Flag;
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.Privileges;
@@ -15,7 +14,6 @@ import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.LaunchProblem;
-import consul.launcher.watch.protection.Protections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,32 +1,22 @@
 package consul.launcher.cli;
 
-import consul.launcher.common.variable.Origin;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import consul.launcher.watch.protection.ProtectionState;
-import consul.launcher.cli.terminal.Row;
-import consul.launcher.cli.terminal.Tone;
-import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.agent.command.SecretMasker;
-import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
+import consul.launcher.cli.terminal.Row;
+import consul.launcher.cli.terminal.Terminal;
+import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.UrlMasker;
-import consul.launcher.host.container.ContainerCommand;
+import consul.launcher.common.variable.Origin;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
-import consul.launcher.start.context.AgentLocator;
-import consul.launcher.start.context.LaunchException;
-import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
-import consul.launcher.start.plan.LaunchPlanResult;
-import consul.launcher.start.plan.LaunchPlanner;
-import consul.launcher.start.plan.LaunchProblem;
+import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The output of `plan` as text, with secrets masked.
 record PlanText(Terminal terminal) {
@@ -44,7 +34,8 @@ record PlanText(Terminal terminal) {
 
     String of(LaunchPlan plan) {
         LaunchPlan.Invocation invocation = plan.invocation();
-        List<String> steps = invocation.steps().stream().map(SetupStep::description).toList();
+        List<String> steps =
+                invocation.steps().stream().map(SetupStep::description).toList();
         return fact("command", plan.shownProgram())
                 + fact("user", user(invocation.privileges()))
                 + fact("mode", invocation.mode().name().toLowerCase(Locale.ROOT))
@@ -52,8 +43,17 @@ record PlanText(Terminal terminal) {
                 + list("before the start", Tone.HEADING, steps)
                 + list("warnings", Tone.WARNING, plan.warnings())
                 + list("notes", Tone.HEADING, plan.notes())
-                + states("protections", plan.protections().map(Protections::byLabel).orElse(Map.of()))
-                + states("missing safeguards", plan.membership().safeguards().missingByLabel());
+                + states(
+                        "protections",
+                        plan.protections().map(Protections::byLabel).orElse(Map.of()))
+                + states("missing safeguards", plan.membership().safeguards().missingByLabel())
+                + scope();
+    }
+
+    /// A plan looks the same during an outage, so a reader is told where to look.
+    private String scope() {
+        String text = "This shows only what a start would do. To check the cluster, run 'consul-launcher status'.";
+        return terminal.isPipe() ? "" : "\n" + terminal.row().text(text, Tone.FAINT);
     }
 
     private String fact(String name, String value) {
@@ -63,7 +63,8 @@ record PlanText(Terminal terminal) {
     private static String user(Privileges privileges) {
         return switch (privileges) {
             case Privileges.Dropped to ->
-                to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by " + to.prefix().getFirst();
+                to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by "
+                        + to.prefix().getFirst();
             case Privileges.Kept kept -> "the current one (" + kept.why() + ")";
         };
     }
@@ -77,7 +78,8 @@ record PlanText(Terminal terminal) {
                 .map(flag -> LaunchPlan.shown(flag.words()))
                 .filter(shown -> shown.length() <= longest)
                 .toList());
-        String heading = terminal.row().cell("flags", width + 2 * GAP, Tone.HEADING).text("from", Tone.HEADING);
+        String heading =
+                terminal.row().cell("flags", width + 2 * GAP, Tone.HEADING).text("from", Tone.HEADING);
         return "\n" + heading + flags.stream().map(flag -> flag(flag, width)).collect(Collectors.joining());
     }
 
@@ -87,7 +89,9 @@ record PlanText(Terminal terminal) {
         String origin = flag.origin().describe();
         Tone tone = flag.origin().kind() == Origin.Kind.DEFAULT ? Tone.FAINT : Tone.PLAIN;
         if (shown.length() <= width || terminal.isPipe()) {
-            return indented().cell(shown, Math.max(width, shown.length()) + GAP, Tone.PLAIN).text(origin, tone);
+            return indented()
+                    .cell(shown, Math.max(width, shown.length()) + GAP, Tone.PLAIN)
+                    .text(origin, tone);
         }
         return longFlag(shown) + indented().indent(width + GAP).text(origin, tone);
     }
@@ -102,9 +106,9 @@ record PlanText(Terminal terminal) {
         return section(title, tone, items.stream().map(this::item).toList());
     }
 
-    /// A dash shows where a wrapped item begins.
+    /// A bullet shows where a wrapped item begins.
     private String item(String text) {
-        Row row = terminal.isPipe() ? indented() : indented().cell("-", 0, Tone.PLAIN);
+        Row row = terminal.isPipe() ? indented() : indented().cell("•", 0, Tone.PLAIN);
         return row.text(UrlMasker.inText(text), Tone.PLAIN);
     }
 
@@ -114,7 +118,8 @@ record PlanText(Terminal terminal) {
             return list(title, Tone.HEADING, ProtectionState.lines(states));
         }
         int nameWidth = Row.widthOf(List.copyOf(states.keySet())) + GAP;
-        List<String> kinds = states.values().stream().map(state -> state.kind().label()).toList();
+        List<String> kinds =
+                states.values().stream().map(state -> state.kind().label()).toList();
         int kindWidth = Row.widthOf(kinds) + GAP;
         List<String> rows = new ArrayList<>();
         states.forEach((name, state) -> {

@@ -3,8 +3,6 @@ package consul.launcher.cli;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.operator.store.TransferProgress;
 import consul.launcher.start.context.LauncherContext;
-import java.io.IOException;
-import java.nio.file.Files;
 
 /// Shows a transfer's progress in one line of a terminal. Prints nothing if stdout is no terminal.
 final class ProgressLine implements TransferProgress {

@@ -17,8 +17,10 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "status",
         customSynopsis = "consul-launcher status [--json] [--timeout TIME]",
-        description =
-                {"Show the cluster from this server, and what to do.", "Exits with 0 if all is well, 1 for a warning, 2 if critical."})
+        description = {
+            "Show the cluster from this server, and what to do.",
+            "Exits with 0 if all is well, 1 for a warning, 2 if critical."
+        })
 final class StatusCommand implements Callable<Integer> {
 
     private final LauncherContext context;

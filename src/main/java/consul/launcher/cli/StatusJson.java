@@ -3,16 +3,10 @@ package consul.launcher.cli;
 import com.fasterxml.jackson.databind.node.NullNode;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.UrlMasker;
-import consul.launcher.watch.protection.Protection;
-import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ServerTable;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The output of `status --json`. Scripts rely on its keys; an unknown value is `null`.
 final class StatusJson {
@@ -67,5 +61,4 @@ final class StatusJson {
     private static Object orNull(Optional<?> value) {
         return value.isPresent() ? value.get() : NullNode.getInstance();
     }
-
 }

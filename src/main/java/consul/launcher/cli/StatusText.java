@@ -1,12 +1,8 @@
 package consul.launcher.cli;
 
-import java.util.function.Function;
-import java.util.EnumMap;
-import java.util.Map;
 import consul.launcher.cli.terminal.Row;
-import consul.launcher.cli.terminal.Tone;
 import consul.launcher.cli.terminal.Terminal;
-import com.fasterxml.jackson.databind.node.NullNode;
+import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.watch.protection.Protection;
@@ -15,9 +11,12 @@ import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ServerTable;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The output of `status` as text: the servers, a summary, and the findings.
@@ -71,7 +70,8 @@ record StatusText(ClusterStatus status, Terminal terminal) {
 
     private String summary() {
         AlarmFacts facts = status.facts();
-        Optional<String> clients = status.clients().map(count -> count.alive() + " alive, " + count.failed() + " failed");
+        Optional<String> clients =
+                status.clients().map(count -> count.alive() + " alive, " + count.failed() + " failed");
         return leader()
                 + fact("survives", tolerance(facts.failureTolerance(), status.survivesZone()), Tone.PLAIN)
                 + fact("clients", shown(clients), Tone.PLAIN)
@@ -99,11 +99,14 @@ record StatusText(ClusterStatus status, Terminal terminal) {
             return "no further failure";
         }
         String failures = count + (count == 1 ? " more failed server" : " more failed servers");
-        return failures + zone.map(survives -> survives ? ", or the loss of a zone" : ", but not the loss of a zone").orElse("; the zones are unknown");
+        return failures
+                + zone.map(survives -> survives ? ", or the loss of a zone" : ", but not the loss of a zone")
+                        .orElse("; the zones are unknown");
     }
 
     private String certificate() {
-        return status.facts().certificateDays()
+        return status.facts()
+                .certificateDays()
                 .map(days -> fact("certificate", days + " days left", Tone.PLAIN))
                 .orElse(fact("certificate", "none in CONSUL_TLS_CERT", Tone.FAINT));
     }
@@ -121,7 +124,10 @@ record StatusText(ClusterStatus status, Terminal terminal) {
             return fact("protections", status.protections().list(), Tone.PLAIN);
         }
         Map<ProtectionState.Kind, List<String>> byKind = new EnumMap<>(ProtectionState.Kind.class);
-        status.protections().byLabel().forEach((label, state) -> byKind.computeIfAbsent(state.kind(), _ -> new ArrayList<>()).add(label));
+        status.protections()
+                .byLabel()
+                .forEach((label, state) -> byKind.computeIfAbsent(state.kind(), _ -> new ArrayList<>())
+                        .add(label));
         StringBuilder lines = new StringBuilder();
         byKind.forEach((kind, labels) -> {
             String name = lines.isEmpty() ? "protections" : "";
@@ -148,7 +154,8 @@ record StatusText(ClusterStatus status, Terminal terminal) {
     private String finding(ClusterStatus.Finding finding) {
         Tone tone = finding.level() == ClusterStatus.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
         String runbook = "see " + Docs.runbook(finding.section());
-        String remedy = finding.firstStep().map(step -> step + ", and " + runbook).orElse(runbook);
+        String remedy =
+                finding.firstStep().map(step -> step + ", and " + runbook).orElse(runbook);
         return terminal.row()
                 .cell(lower(finding.level()) + ":", 0, tone)
                 .finding(UrlMasker.inText(finding.text()), remedy);

@@ -1,13 +1,13 @@
 package consul.launcher.cli;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import consul.launcher.host.container.CommandRunner;
 import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;

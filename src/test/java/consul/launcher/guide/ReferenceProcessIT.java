@@ -3,6 +3,7 @@ package consul.launcher.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.cli.terminal.RealTerminal;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
@@ -33,7 +34,8 @@ final class ReferenceProcessIT {
         List<String> shown = flags(page.subList(from, page.size()));
         try (Ec2Mock ec2 = Ec2Mock.start(Options.loopback(
                 "id=i-0123456789abcdef0,address=10.0.3.17,caller=127.0.0.1,zone=eu-central-1a,type=t3.small"))) {
-            Running.Finished plan = Command.launcher("plan", "agent", "-server")
+            Running.Finished plan = RealTerminal.launcher(120, "plan agent -server")
+                    .with("NO_COLOR", "1")
                     .before(bin)
                     .with("BOOTSTRAP_EXPECT", "3")
                     .with("TAG_KEY", "consul-cluster")

@@ -127,7 +127,7 @@ public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit
         }
         Optional<Setting> given = explicit.findUnderAnyName(key);
         if (given.isPresent()) {
-            diagnostics.note(variable + " not used: " + given.get().by());
+            diagnostics.note(variable + " not used: " + given.get().overrides());
             return false;
         }
         return true;

@@ -63,7 +63,7 @@ final class FlagRule {
             Optional<Setting> given = explicit.find(option);
             if (given.isPresent()) {
                 for (String note : notes) {
-                    diagnostics.note(note + ": " + given.get().by());
+                    diagnostics.note(note + ": " + given.get().overrides());
                 }
                 return List.of();
             }

@@ -20,7 +20,7 @@ public record NodeMetaFlags(AgentDefinition agent, Identity identity, Diagnostic
             Optional<Setting> given = agent.explicit().find("node_meta." + key);
             if (given.isPresent()) {
                 diagnostics.note("-node-meta=" + key + " from metadata not passed: "
-                        + given.get().by());
+                        + given.get().overrides());
             } else {
                 flags.add(Flag.of(value.origin(), "-node-meta=" + key + ":" + value.value()));
             }

@@ -31,6 +31,11 @@ public final class ExplicitSettings {
         public boolean isTrue() {
             return Booleans.ofGo(value).orElse(false);
         }
+
+        /// The reason why a weaker source of the same option has no effect.
+        public String overrides() {
+            return by + " overrides it";
+        }
     }
 
     private final AgentArguments arguments;

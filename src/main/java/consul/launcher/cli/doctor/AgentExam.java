@@ -56,9 +56,9 @@ public record AgentExam(
             + " CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
             + " and CONSUL_CLIENT_KEY";
 
-    private static final String IF_NO_LEADER = "run 'consul members'. If too few servers are alive, run"
-            + " 'consul-launcher recovery status' on a server for the next step. If no other server is listed, this"
-            + " agent hasn't joined: check the tag and the security group (TCP 8300, TCP and UDP 8301)";
+    private static final String IF_NO_LEADER = "run 'consul-launcher recovery status' on a server: it names the next"
+            + " step. If 'consul members' lists no other server, this agent hasn't joined: check the tag and the"
+            + " security group (TCP 8300, TCP and UDP 8301)";
 
     /// @param agents the arguments of each agent that the user may mean
     public void run(List<List<String>> agents) {
@@ -104,10 +104,7 @@ public record AgentExam(
             return;
         }
         if (leader.isEmpty()) {
-            report.problem(
-                    "leader",
-                    "the agent knows no leader",
-                    IF_NO_LEADER);
+            report.problem("leader", "the agent knows no leader", IF_NO_LEADER);
             return;
         }
         Optional<String> outOfReach =
@@ -153,7 +150,8 @@ public record AgentExam(
             report.warning(
                     "servers",
                     "more are alive than the cluster expects, and no gossip key (CONSUL_ENCRYPT) keeps another"
-                            + " cluster out", "unless servers are being replaced, " + runbook);
+                            + " cluster out",
+                    "unless servers are being replaced, " + runbook);
         }
     }
 

@@ -1,14 +1,14 @@
 package consul.launcher.cli.doctor;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import consul.launcher.cli.terminal.Row;
-import consul.launcher.cli.terminal.Tone;
 import consul.launcher.cli.terminal.Terminal;
+import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LauncherContext;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /// The output of `doctor`: one row for each finding, printed at once, and then a verdict. Secrets in URLs are masked.
 public final class DoctorReport {

@@ -116,7 +116,8 @@ public final class Ec2Exam {
             report.warning(
                     "tag",
                     "%d instances carry %s, and a quorum recovery fails if EC2 needs more than %d s to list them"
-                            .formatted(count, tag, limit), Ec2Client.TAG_ONLY_SERVERS);
+                            .formatted(count, tag, limit),
+                    Ec2Client.TAG_ONLY_SERVERS);
         }
     }
 

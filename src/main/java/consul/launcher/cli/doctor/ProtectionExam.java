@@ -1,6 +1,5 @@
 package consul.launcher.cli.doctor;
 
-import java.util.ArrayList;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.start.context.RunningSetup;
@@ -10,6 +9,7 @@ import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionRules;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

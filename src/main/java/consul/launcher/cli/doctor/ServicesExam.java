@@ -63,7 +63,8 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
             report.warning(
                     TOPIC,
                     "this agent has no default token, so with the policy deny the catalog gets no change of " + ids
-                            + ", unless their definitions have a token", WAY_OUT);
+                            + ", unless their definitions have a token",
+                    WAY_OUT);
         }
     }
 
@@ -73,8 +74,7 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
         boolean allows = explicit.value("acl.default_policy").orElse("allow").equals("allow");
         if (allows && !explicit.has("acl.tokens.dns")) {
             report.warning(
-                    "dns",
-                    "this agent has no default token, so with the policy deny its DNS finds nothing", WAY_OUT);
+                    "dns", "this agent has no default token, so with the policy deny its DNS finds nothing", WAY_OUT);
         }
     }
 }

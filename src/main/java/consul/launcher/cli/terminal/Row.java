@@ -2,7 +2,6 @@ package consul.launcher.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// One row of output: some cells, and then a text that is wrapped in its own column.
 ///
@@ -47,14 +46,24 @@ public final class Row {
 
     /// Ends the row with a text, and returns its lines.
     public String text(String text, Tone tone) {
-        int room = terminal.width() - column;
-        if (room < Math.min(text.length(), NARROWEST_TEXT) && column > INDENT_ON_NEXT_LINE) {
-            String above = cells.toString().isBlank() ? "" : end();
-            return above + terminal.row().indent(INDENT_ON_NEXT_LINE).text(text, tone);
+        boolean isCramped = terminal.width() - column < Math.min(text.length(), NARROWEST_TEXT);
+        int start = isCramped ? INDENT_ON_NEXT_LINE : column;
+        StringBuilder lines = new StringBuilder();
+        for (String line : wrap(text, terminal.width() - start)) {
+            // A long path moves to the left, so that the terminal doesn't cut it.
+            int indent = Math.clamp(terminal.width() - (long) line.length(), 0, start);
+            lines.append(lines.isEmpty() ? upTo(indent) : " ".repeat(indent));
+            lines.append(terminal.paint(line, tone)).append('\n');
         }
-        return wrap(text, room).stream()
-                .map(line -> terminal.paint(line, tone))
-                .collect(Collectors.joining("\n" + " ".repeat(column), cells, "\n"));
+        return lines.toString();
+    }
+
+    /// The cells, and a new line if the text doesn't begin right behind them.
+    private String upTo(int indent) {
+        if (indent == column) {
+            return cells.toString();
+        }
+        return (cells.toString().isBlank() ? "" : end()) + " ".repeat(indent);
     }
 
     /// Ends the row with what is wrong and what to do. On a terminal the remedy has a line of its own.

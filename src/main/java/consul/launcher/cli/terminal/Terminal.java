@@ -22,15 +22,18 @@ public record Terminal(int width, boolean hasColours) {
     public static Terminal of(LauncherContext context) {
         return device(context)
                 .flatMap(device -> width(context, device))
-                .map(width -> new Terminal(width, allowsColours(context.settings().environment())))
+                .map(width ->
+                        new Terminal(width, allowsColours(context.settings().environment())))
                 .orElse(PIPE);
     }
 
     /// The path of stdout's terminal; empty if stdout is something else.
     public static Optional<String> device(LauncherContext context) {
         try {
-            String out = Files.readSymbolicLink(context.proc().resolve("self/fd/1")).toString();
-            boolean isTerminal = out.startsWith("/dev/pts/") || out.startsWith("/dev/tty") || out.equals("/dev/console");
+            String out =
+                    Files.readSymbolicLink(context.proc().resolve("self/fd/1")).toString();
+            boolean isTerminal =
+                    out.startsWith("/dev/pts/") || out.startsWith("/dev/tty") || out.equals("/dev/console");
             return isTerminal ? Optional.of(out) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
@@ -39,7 +42,8 @@ public record Terminal(int width, boolean hasColours) {
 
     private static Optional<Integer> width(LauncherContext context, String device) {
         try {
-            String answer = context.runner().run(List.of("stty", "-F", device, "size")).output();
+            String answer =
+                    context.runner().run(List.of("stty", "-F", device, "size")).output();
             Matcher size = SIZE.matcher(answer.strip());
             return size.matches() ? Optional.of(Integer.parseInt(size.group(1))) : Optional.empty();
         } catch (IOException e) {

@@ -62,7 +62,7 @@ final class ServerCheck {
     private void noteIfOverridden(Variable<?> variable) {
         Optional<Setting> given = explicit.insteadOf(variable);
         if (given.isPresent() && variables.isSet(variable)) {
-            diagnostics.note(variable + " has no effect: " + given.get().by());
+            diagnostics.note(variable + " has no effect: " + given.get().overrides());
         }
     }
 

@@ -52,7 +52,7 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
         if (!safeguards.has(Safeguard.BOOTSTRAP_WAIT) || !lacksRaftData()) {
             return List.of();
         }
-        Origin origin = Origin.byDefault("a new server bootstraps only after an earlier cluster is ruled out");
+        Origin origin = Origin.byDefault("a new server first looks for an earlier cluster");
         return List.of(Flag.of(origin, AgentArguments.NO_BOOTSTRAP));
     }
 

@@ -1,10 +1,11 @@
 package consul.launcher.watch.protection;
 
-import java.util.Map;
 import java.util.List;
 /// Whether a protection works on one agent.
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
+import java.util.Map;
+
 public record ProtectionState(Kind kind, String text) {
 
     public enum Kind {
@@ -58,7 +59,9 @@ public record ProtectionState(Kind kind, String text) {
 
     /// One line for each state, with its name.
     public static List<String> lines(Map<String, ProtectionState> byLabel) {
-        return byLabel.entrySet().stream().map(entry -> entry.getKey() + " " + entry.getValue().line()).toList();
+        return byLabel.entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue().line())
+                .toList();
     }
 
     /// Such as `off: CONSUL_SNAPSHOT_URL is not set`.

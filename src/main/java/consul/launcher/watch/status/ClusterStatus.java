@@ -180,7 +180,8 @@ public record ClusterStatus(
         }
         return hasLeader().orElse(true)
                 ? Optional.empty()
-                : Optional.of(new Finding(Level.CRITICAL, "this agent knows no leader", "no-leader", Optional.of(ASK_RECOVERY)));
+                : Optional.of(new Finding(
+                        Level.CRITICAL, "this agent knows no leader", "no-leader", Optional.of(ASK_RECOVERY)));
     }
 
     private Optional<Finding> ofLateAnswers() {

@@ -352,26 +352,26 @@ class AgentCommandBuilderTest {
     @CsvSource(delimiter = '|', textBlock = """
             CONSUL_SERVER=true BOOTSTRAP_EXPECT=1 agent | a cluster of one server starts without any other, and loses its data with it
             agent -server -bootstrap-expect=0 | a server with bootstrap_expect 0 never bootstraps a cluster, it only joins one
-            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap-expect 3 | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap-expect
-            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap
+            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap-expect 3 | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap-expect overrides it
+            CONSUL_SERVER=true BOOTSTRAP_EXPECT=5 agent -bootstrap | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap overrides it
             CONSUL_SERVER=false BOOTSTRAP_EXPECT=3 agent -server | CONSUL_SERVER=false has no effect: the argument -server says otherwise
-            CONSUL_UI=true agent -ui=false              | CONSUL_UI has no effect: the argument -ui
-            agent -node x                               | -node from metadata not passed: the argument -node
-            agent --advertise=x                         | -advertise from metadata not passed: the argument -advertise
-            TAG_KEY=a TAG_VALUE=b agent -retry-join c | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join
-            CONSUL_RETRY_JOIN=a agent -retry-join c | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join
-            agent -client x                             | -client=0.0.0.0 by default not passed: the argument -client
+            CONSUL_UI=true agent -ui=false              | CONSUL_UI has no effect: the argument -ui overrides it
+            agent -node x                               | -node from metadata not passed: the argument -node overrides it
+            agent --advertise=x                         | -advertise from metadata not passed: the argument -advertise overrides it
+            TAG_KEY=a TAG_VALUE=b agent -retry-join c | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join overrides it
+            CONSUL_RETRY_JOIN=a agent -retry-join c | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join overrides it
+            agent -client x                             | -client=0.0.0.0 by default not passed: the argument -client overrides it
             network=HOST agent | -client not passed: with host networking a client's API stays on 127.0.0.1
             CONSUL_SERVER=true TAG_KEY=x agent -dev     | with -dev no flag is derived; not used: CONSUL_SERVER, TAG_KEY
             # a variable that loses anyway, of another product or wrong
-            CONSUL_SERVER=host.example BOOTSTRAP_EXPECT=3 agent -server | CONSUL_SERVER has no effect: the argument -server
-            CONSUL_SERVER=host.example agent -server=false | CONSUL_SERVER has no effect: the argument -server
-            CONSUL_UI=http://host agent -ui             | CONSUL_UI has no effect: the argument -ui
-            BOOTSTRAP_EXPECT=three agent -server -bootstrap-expect=3 | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap-expect
-            BOOTSTRAP_EXPECT=0 agent -server -bootstrap | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap
-            TAG_VALUE=a agent -retry-join b | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join
-            CONSUL_RETRY_JOIN=a;b agent -retry-join b | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join
-            agent -node-meta instance-id:x | -node-meta=instance-id from metadata not passed: the argument -node-meta
+            CONSUL_SERVER=host.example BOOTSTRAP_EXPECT=3 agent -server | CONSUL_SERVER has no effect: the argument -server overrides it
+            CONSUL_SERVER=host.example agent -server=false | CONSUL_SERVER has no effect: the argument -server overrides it
+            CONSUL_UI=http://host agent -ui             | CONSUL_UI has no effect: the argument -ui overrides it
+            BOOTSTRAP_EXPECT=three agent -server -bootstrap-expect=3 | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap-expect overrides it
+            BOOTSTRAP_EXPECT=0 agent -server -bootstrap | BOOTSTRAP_EXPECT has no effect: the argument -bootstrap overrides it
+            TAG_VALUE=a agent -retry-join b | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join overrides it
+            CONSUL_RETRY_JOIN=a;b agent -retry-join b | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join overrides it
+            agent -node-meta instance-id:x | -node-meta=instance-id from metadata not passed: the argument -node-meta overrides it
             """)
     void saysWhoBeatWhom(String line, String note) {
         assertEquals(List.of(), Draft.of(line).problems());

@@ -15,7 +15,8 @@ final class RowTest {
 
     @Test
     void wrapsAFindingAndItsRemedyInTheirColumn() {
-        String lines = row(new Terminal(32, false)).finding("this agent knows no leader", "ask another server, or wait");
+        String lines =
+                row(new Terminal(32, false)).finding("this agent knows no leader", "ask another server, or wait");
 
         assertEquals("""
                 leader  this agent knows no
@@ -33,10 +34,11 @@ final class RowTest {
     }
 
     @Test
-    void keepsALongPathWhole() {
-        String path = "/a-b".repeat(20);
+    void movesALongPathToTheLeftToKeepItWhole() {
+        String path = "/a-b".repeat(9);
 
-        assertEquals("leader  see\n        " + path + "\n", row(new Terminal(40, false)).text("see " + path, Tone.PLAIN));
+        assertEquals(
+                "leader  see\n    " + path + "\n", row(new Terminal(40, false)).text("see " + path, Tone.PLAIN));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The commands on a real terminal, that of util-linux's `script`. No agent answers.
+/// The commands on a [RealTerminal]. No agent answers.
 final class TerminalOutputProcessIT {
 
     private static final String COLOUR = "\033[";
@@ -23,7 +23,8 @@ final class TerminalOutputProcessIT {
     @ValueSource(strings = {"plan agent -server", "doctor agent -server", "status", "help", "snapshot restore --help"})
     void wrapsAndColoursButKeepsTheExitCode(String words) {
         Running.Finished shown = onTerminal(80, words).run();
-        Running.Finished piped = withoutEc2(Command.launcher(words.split(" ", -1))).run();
+        Running.Finished piped =
+                withoutEc2(Command.launcher(words.split(" ", -1))).run();
 
         assertTrue(shown.stdout().contains(COLOUR), shown::toString);
         assertFalse(piped.stdout().contains(COLOUR), piped::toString);
@@ -45,22 +46,20 @@ final class TerminalOutputProcessIT {
     @ParameterizedTest
     @ValueSource(strings = {"plan agent -server", "help"})
     void takesATerminalWithoutASizeForAPipe(String words) {
-        String piped = withoutEc2(Command.launcher(words.split(" ", -1))).run().exits(0).stdout();
+        String piped = withoutEc2(Command.launcher(words.split(" ", -1)))
+                .run()
+                .exits(0)
+                .stdout();
 
         assertEquals(piped, onTerminal(0, words).run().stdout().replace("\r", ""));
     }
 
     private Command onTerminal(int columns, String words) {
-        String line = "stty cols %d; exec \"$LAUNCHER\" %s 2>/dev/null".formatted(columns, words);
-        return withoutEc2(Command.of("script", "-qec", line, "/dev/null"))
-                .with("LAUNCHER", Command.LAUNCHER.resolve("consul-launcher"))
-.with("JAVA_HOME", System.getProperty("java.home"))
-                .with("TERM", "xterm")
-                .with("NO_COLOR", "");
+        return withoutEc2(RealTerminal.launcher(columns, words));
     }
 
     private Command withoutEc2(Command command) {
-        return command.without("CONSUL_", "TAG_", "BOOTSTRAP_").with("CONSUL_METADATA", "none")
+        return command.with("CONSUL_METADATA", "none")
                 .with("CONSUL_DISABLE_PERM_MGMT", "true")
                 .with("CONSUL_HTTP_ADDR", "unix://" + home.resolve("none"))
                 .with("CONSUL_DATA_DIR", home.toString())
