@@ -47,7 +47,7 @@ final class StatusConsulIT {
             LocalCluster.until("no leader", () -> survivor.leader().isEmpty());
             String text = cluster.ask(survivor, "status").exits(2).stdout();
             assertTrue(text.contains("critical: this agent knows no leader"), text);
-            assertTrue(text.contains("more failed servers: unknown"), text);
+            assertTrue(text.contains("survives     unknown"), text);
             survivor.kill();
             String silent = cluster.ask(survivor, "status").exits(2).stdout();
             assertTrue(silent.contains("leader       unknown"), silent);

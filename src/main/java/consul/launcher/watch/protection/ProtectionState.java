@@ -1,11 +1,11 @@
 package consul.launcher.watch.protection;
 
 import java.util.List;
+import java.util.Map;
+
 /// Whether a protection works on one agent.
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
-import java.util.Map;
-
 public record ProtectionState(Kind kind, String text) {
 
     public enum Kind {

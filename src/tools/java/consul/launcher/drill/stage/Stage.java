@@ -221,7 +221,7 @@ public final class Stage implements AutoCloseable {
         return writes;
     }
 
-    /// As [#letPass], and fails as soon as one of these servers knows a leader.
+    /// As [InstanceFaults#letPass], and fails as soon as one of these servers knows a leader.
     public void requireNoLeader(List<LocalAgent> waiting, Duration time) {
         report.note("nobody acts for " + time.toSeconds() + " s");
         Instant end = Instant.now().plus(time);
