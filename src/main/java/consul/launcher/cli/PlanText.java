@@ -127,7 +127,7 @@ record PlanText(Terminal terminal) {
             rows.add(indented()
                     .cell(name, nameWidth, tone.ofRow())
                     .cell(state.kind().label(), kindWidth, tone)
-                    .text(UrlMasker.inText(state.text()), tone.ofRow()));
+                    .text(UrlMasker.inText(state.explained().text()), tone.ofRow()));
         });
         return section(title, Tone.HEADING, rows);
     }

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 /// The options and help of `snapshot`. It works on any machine with an agent; `list` and `inspect` need none.
 @Command(
         name = "snapshot",
-        customSynopsis = "consul-launcher snapshot save, list [--json], inspect [--json] [NAME|latest],"
-                + " or restore [--yes] [--as-is] [NAME|latest]",
+        customSynopsis = "consul-launcher snapshot save|list|inspect|restore [ARGS…]",
         description = {"Save, list, inspect and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
 record SnapshotCommand(LauncherContext context) {
 

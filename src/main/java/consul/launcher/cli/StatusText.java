@@ -98,9 +98,9 @@ record StatusText(ClusterStatus status, Terminal terminal) {
         if (count == 0) {
             return "no further failure";
         }
-        String failures = count + (count == 1 ? " more failed server" : " more failed servers");
+        String failures = "the loss of " + count + (count == 1 ? " server" : " servers");
         return failures
-                + zone.map(survives -> survives ? ", or the loss of a zone" : ", but not the loss of a zone")
+                + zone.map(survives -> survives ? ", or of one zone" : ", but not of a zone")
                         .orElse("; the zones are unknown");
     }
 
@@ -114,7 +114,8 @@ record StatusText(ClusterStatus status, Terminal terminal) {
     /// The cause of a fault is among the findings.
     private String protection(Protection protection) {
         ProtectionState state = status.protections().of(protection);
-        String text = state.isNotWorking() ? "not working, see below" : state.line();
+        String line = terminal.isPipe() ? state.line() : state.explained().line();
+        String text = state.isNotWorking() ? "not working, see below" : line;
         return fact(protection.label(), text, toneOf(state.kind()));
     }
 

@@ -100,9 +100,9 @@ final class StatusTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 | true  | 1 more failed server, or the loss of a zone
-            2 | false | 2 more failed servers, but not the loss of a zone
-            1 |       | 1 more failed server; the zones are unknown
+            1 | true  | the loss of 1 server, or of one zone
+            2 | false | the loss of 2 servers, but not of a zone
+            1 |       | the loss of 1 server; the zones are unknown
             0 | false | no further failure
               | false | unknown
             """)

@@ -80,7 +80,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(join::byList).unless(RETRY_JOIN).thenNote(join.unusedList()),
                 requested(join::byFoundServers),
                 automatic(join::retryInterval).unless(RETRY_INTERVAL, RETRY_MAX),
-                automatic(network::client).unless(CLIENT).thenNote("-client=0.0.0.0 by default not passed"),
+                automatic(network::client).unless(CLIENT).thenNote("the default -client=0.0.0.0 is not passed"),
                 automatic(meta::all),
                 requested(role::leaveOnTerminate).unless(LEAVE_ON_TERMINATE).thenNote(role.unusedLeave()),
                 requested(lookups::dnsCache).unless(DNS_CACHE),

@@ -73,7 +73,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         if (!agent.isServer() || host.version().get().isBefore(1, 23)) {
             return List.of();
         }
-        Origin origin = Origin.byDefault("Consul 2 closes idle RPC streams");
+        Origin origin = Origin.byDefault("keeps idle RPC streams open");
         return List.of(Flag.of(origin, "-hcl=limits{rpc_handshake_timeout=\"0s\"}"));
     }
 

@@ -68,7 +68,7 @@ public final class ProtectionExam {
             } else if (state.equals(ProtectionRules.SERVERS_ONLY)) {
                 forServers.add(protection.label());
             } else {
-                print(protection, state);
+                print(protection, state.explained());
             }
         });
         printOff("not configured", notSet);
@@ -77,7 +77,7 @@ public final class ProtectionExam {
 
     private void printOff(String why, List<String> labels) {
         if (!labels.isEmpty()) {
-            report.skipped("off", why + ": " + String.join(", ", labels));
+            report.skipped("protections", why + ": " + String.join(", ", labels));
         }
     }
 

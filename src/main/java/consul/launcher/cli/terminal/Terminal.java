@@ -41,9 +41,10 @@ public record Terminal(int width, boolean hasColours) {
     }
 
     private static Optional<Integer> width(LauncherContext context, String device) {
+        // BusyBox's stty would report these variables as the size of a terminal that has none.
+        List<String> stty = List.of("env", "-u", "COLUMNS", "-u", "LINES", "stty", "-F", device, "size");
         try {
-            String answer =
-                    context.runner().run(List.of("stty", "-F", device, "size")).output();
+            String answer = context.runner().run(stty).output();
             Matcher size = SIZE.matcher(answer.strip());
             return size.matches() ? Optional.of(Integer.parseInt(size.group(1))) : Optional.empty();
         } catch (IOException e) {

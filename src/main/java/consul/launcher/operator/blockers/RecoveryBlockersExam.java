@@ -37,7 +37,7 @@ public record RecoveryBlockersExam(ServerAnswers answers, Agents agents, Deadlin
 
     /// As [#problems], for the state of the recovery.
     public ApiAnswer<Observation> observe(Supplier<DescribeInstancesResult> tagged) {
-        String seen = "each server that is alive answers, and its instance is known";
+        String seen = "all live servers answer, and their EC2 instances are known";
         return problems(tagged).map(problems -> Prerequisite.SERVERS_ANSWER.holdsWithout(problems, seen));
     }
 

@@ -41,7 +41,7 @@ record NewServer(AgentDefinition agent, Settings settings, Path data) {
         if (since.isEmpty()) {
             return identity;
         }
-        Origin origin = Origin.byDefault("marks a server without data, for a restore");
+        Origin origin = Origin.byDefault("when this server was new");
         return identity.withNodeMeta(
                 AgentSelf.EMPTY_SINCE, new Sourced<>(since.get().toString(), origin));
     }

@@ -57,6 +57,11 @@ public record ProtectionState(Kind kind, String text) {
         return kind == Kind.OFF && text.endsWith(" not set");
     }
 
+    /// With the mode `advise` explained. Scripts get the bare word.
+    public ProtectionState explained() {
+        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"));
+    }
+
     /// One line for each state, with its name.
     public static List<String> lines(Map<String, ProtectionState> byLabel) {
         return byLabel.entrySet().stream()

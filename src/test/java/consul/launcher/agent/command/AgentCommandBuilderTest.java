@@ -360,7 +360,7 @@ class AgentCommandBuilderTest {
             agent --advertise=x                         | -advertise from metadata not passed: the argument -advertise overrides it
             TAG_KEY=a TAG_VALUE=b agent -retry-join c | -retry-join by TAG_KEY and TAG_VALUE not passed: the argument -retry-join overrides it
             CONSUL_RETRY_JOIN=a agent -retry-join c | -retry-join by CONSUL_RETRY_JOIN not passed: the argument -retry-join overrides it
-            agent -client x                             | -client=0.0.0.0 by default not passed: the argument -client overrides it
+            agent -client x                             | the default -client=0.0.0.0 is not passed: the argument -client overrides it
             network=HOST agent | -client not passed: with host networking a client's API stays on 127.0.0.1
             CONSUL_SERVER=true TAG_KEY=x agent -dev     | with -dev no flag is derived; not used: CONSUL_SERVER, TAG_KEY
             # a variable that loses anyway, of another product or wrong

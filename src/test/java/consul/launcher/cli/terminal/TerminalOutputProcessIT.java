@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Running;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,11 +25,11 @@ final class TerminalOutputProcessIT {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"plan agent -server", "doctor agent -server", "status", "help", "snapshot restore --help"})
+    @ValueSource(strings = {"plan agent -server", "doctor agent -server", "status", "help", "snapshot --help"})
     void wrapsAndColoursButKeepsTheExitCode(String words) {
         Running.Finished shown = onTerminal(80, words).run();
         Running.Finished piped =
-                withoutEc2(Command.launcher(words.split(" ", -1))).run();
+                withoutEc2(Command.launcher(List.of(words.split(" ", -1)))).run();
 
         assertTrue(shown.stdout().contains(COLOUR), shown::toString);
         assertFalse(piped.stdout().contains(COLOUR), piped::toString);
@@ -46,12 +51,28 @@ final class TerminalOutputProcessIT {
     @ParameterizedTest
     @ValueSource(strings = {"plan agent -server", "help"})
     void takesATerminalWithoutASizeForAPipe(String words) {
-        String piped = withoutEc2(Command.launcher(words.split(" ", -1)))
+        String piped = withoutEc2(Command.launcher(List.of(words.split(" ", -1))))
                 .run()
                 .exits(0)
                 .stdout();
 
         assertEquals(piped, onTerminal(0, words).run().stdout().replace("\r", ""));
+    }
+
+    /// BusyBox's `stty` does what the stand-in does.
+    @Test
+    void takesNoSizeFromTheVariableColumns(@TempDir Path bin) throws IOException {
+        Path stty = Files.writeString(bin.resolve("stty"), "#!/bin/sh\n[ $1 = cols ] || echo 24 ${COLUMNS:-0}\n");
+        Files.setPosixFilePermissions(stty, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        String shown = onTerminal(0, "help")
+                .before(bin)
+                .with("COLUMNS", 80)
+                .run()
+                .exits(0)
+                .stdout();
+
+        assertFalse(shown.contains(COLOUR), shown);
     }
 
     private Command onTerminal(int columns, String words) {
