@@ -78,7 +78,7 @@ final class DoctorConsulIT {
 
             String said = awaitDoctor(cluster, deployed, "the certificate of old has expired");
 
-            assertFalse(said.contains("tag, security group"), said);
+            assertFalse(said.contains("the tag and the security group"), said);
         }
     }
 
