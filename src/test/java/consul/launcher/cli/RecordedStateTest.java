@@ -12,6 +12,7 @@ import consul.launcher.agent.data.DefaultTokens;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.testkit.EarlierRelease;
@@ -45,7 +46,7 @@ final class RecordedStateTest {
             store/(cluster|held|restored-index|restore(-[0-9a-f-]+)?|.+\\.snap)
             | [a-z-]+/(node-id|raft/peers\\.json)
             | [a-z-]+/launcher/(audit\\.log|caught-up|default-tokens|founder|journal|ledger|ledger\\.complete|owner
-                    |pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|snapshots)
+                    |node-id-made|pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|snapshots)
             """, Pattern.COMMENTS);
 
     @TempDir
@@ -98,6 +99,18 @@ final class RecordedStateTest {
         CaughtUpMark mark = CaughtUpMark.read(open(release + "/leader")).orElseThrow();
 
         assertEquals(text("launcher/caught-up"), mark.at() + " " + mark.index());
+    }
+
+    /// Releases before 0.8.0 have no such mark.
+    @ParameterizedTest
+    @MethodSource(RECORDED)
+    void readsWhenTheNodeIdWasMade(String release) throws IOException {
+        LauncherFiles files = open(release + "/leader");
+        String id = text("node-id");
+
+        Optional<Instant> madeAt = NodeIdMark.madeAt(files, id);
+
+        assertEquals(files.read("launcher/node-id-made"), madeAt.map(time -> id + " " + time));
     }
 
     /// 0.3.0 has no such mark.
