@@ -64,7 +64,8 @@ final class CommandParser {
             }
             return new RunLast().execute(parsed);
         } catch (ParameterException e) {
-            String synopsis = parser.getCommandSpec().usageMessage().customSynopsis()[0];
+            String synopsis =
+                    String.join(" ", parser.getCommandSpec().usageMessage().customSynopsis());
             throw new LaunchException(LaunchException.USAGE, describe(e) + "; usage: " + synopsis);
         } catch (ExecutionException e) {
             // picocli wraps whatever the command throws.

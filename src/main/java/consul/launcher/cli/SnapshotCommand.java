@@ -14,7 +14,10 @@ import picocli.CommandLine.Parameters;
 /// The options and help of `snapshot`. It works on any machine with an agent; `list` and `inspect` need none.
 @Command(
         name = "snapshot",
-        customSynopsis = "consul-launcher snapshot save|list|inspect|restore [ARGS…]",
+        customSynopsis = {
+            "consul-launcher snapshot save, list [--json],",
+            "inspect [--json] [NAME|latest], or restore [--yes] [--as-is] [NAME|latest]"
+        },
         description = {"Save, list, inspect and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
 record SnapshotCommand(LauncherContext context) {
 
