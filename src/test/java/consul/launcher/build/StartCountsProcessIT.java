@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Recorder;
+import consul.launcher.testkit.Running;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -45,7 +49,7 @@ final class StartCountsProcessIT {
     @Test
     void setsUpFewClassesBeforeConsulIsStarted() throws IOException {
         Path log = start("supervise", Map.of());
-        List<String> before = setUpBefore("java/lang/ProcessBuilder", log);
+        List<String> before = setUpBefore("consul/launcher/host/process/Child", log);
         assertTrue(before.contains("consul/launcher/cli/Main"), before::toString);
         assertTrue(before.size() <= MAX_CLASSES, () -> before.size() + " classes: " + before);
     }
@@ -73,6 +77,28 @@ final class StartCountsProcessIT {
                 List.of(),
                 others.stream().filter(line -> !line.contains(" source: jrt:/")).toList());
         assertTrue(others.size() <= MAX_JDK_CLASSES, others::toString);
+    }
+
+    @Test
+    void asksForConsulsVersionWithoutWaitingForTheMetadata() throws IOException {
+        Path calls = Files.createFile(home.resolve("calls"));
+        Path consul = Files.writeString(home.resolve("consul"), "#!/bin/sh\necho $1 >>" + calls + "\n");
+        assertTrue(consul.toFile().setExecutable(true));
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Running _ = Command.launcher("run", "agent")
+                        .before(home)
+                        .with("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:" + silent.getLocalPort())
+                        .with("AWS_METADATA_SERVICE_TIMEOUT", "60")
+                        .with("CONSUL_METADATA", "ec2")
+                        .with("CONSUL_DISABLE_PERM_MGMT", "")
+                        .with("CONSUL_DATA_DIR", home)
+                        .with("CONSUL_CONFIG_DIR", home)
+                        .with("CONSUL_RECONNECT_TIMEOUT", "15m")
+                        .start()) {
+            Eventually.until("a call of Consul", () -> Files.size(calls) > 0);
+
+            assertEquals(List.of("version"), Files.readAllLines(calls));
+        }
     }
 
     @Test

@@ -36,17 +36,19 @@ public record ConsulVersion(int major, int minor) {
     }
 
     /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its
-    /// start again while the instance has no agent.
+    /// start again while the instance has no agent. A second thread that asks waits for the first one's answer.
     public static CommandRunner askingOnce(CommandRunner runner) {
         var answer = new AtomicReference<CommandRunner.@Nullable Result>();
         return command -> {
             if (!command.equals(COMMAND)) {
                 return runner.run(command);
             }
-            if (answer.get() == null) {
-                answer.set(runner.run(command));
+            synchronized (answer) {
+                if (answer.get() == null) {
+                    answer.set(runner.run(command));
+                }
+                return Objects.requireNonNull(answer.get());
             }
-            return Objects.requireNonNull(answer.get());
         };
     }
 

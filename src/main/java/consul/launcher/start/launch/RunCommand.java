@@ -11,6 +11,7 @@ import consul.launcher.host.process.SupervisorListener;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.start.plan.VersionPrefetch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +107,7 @@ public final class RunCommand {
 
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
+        VersionPrefetch.start(arguments, context);
         log.setJson(LogFormat.isJson(arguments, context.settings().container()));
         return takeover.plan(arguments);
     }
