@@ -1,14 +1,14 @@
 # shellcheck shell=bash
 # A loopback EC2 and a stand-in for Consul, to start the launcher as on an instance. Sourced, never run; needs common.sh.
 
-# Starts the mock for the script's lifetime and makes $scratch, with an executable consul in $scratch/bin that runs the
-# lines of sh in $1. Returns 1 when the mock can't be started.
+# Starts the mock for the script's lifetime and makes $scratch, with the stand-in for Consul in $scratch/bin.
+# Returns 1 when the mock can't be started.
 set_up_ec2() {
     scratch=$(mktemp -d)
     mock=
     trap tear_down_ec2 EXIT
     mkdir "$scratch/bin" "$scratch/data" "$scratch/config"
-    printf '%s\n' "$1" >"$scratch/bin/consul"
+    cp src/main/image/training-consul "$scratch/bin/consul"
     chmod -R a+rX "$scratch"
     chmod a+x "$scratch/bin/consul"
 
@@ -37,11 +37,12 @@ tear_down_ec2() {
 }
 
 # Runs a command as on a server's instance, with "NAME=value" arguments before it added to its environment. The caller's
-# own environment, which may hold settings of Consul and of AWS, stays out. A proxy that isn't there keeps it from AWS's APIs.
+# own environment, which may hold settings of Consul and of AWS, stays out. A proxy that isn't there keeps it from AWS's APIs,
+# and a closed port from an agent that may run on this machine.
 on_ec2() {
     env -i PATH="$scratch/bin:$PATH" HOME="$scratch" LANG=C.UTF-8 HTTPS_PROXY=http://127.0.0.1:1 \
         AWS_EC2_METADATA_SERVICE_ENDPOINT="http://127.0.0.1:$(<"$scratch/port")" AWS_METADATA_SERVICE_TIMEOUT=60 \
         CONSUL_DATA_DIR="$scratch/data" CONSUL_CONFIG_DIR="$scratch/config" CONSUL_DISABLE_PERM_MGMT=1 \
-        CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 TAG_KEY=consul TAG_VALUE=servers \
+        CONSUL_SERVER=true BOOTSTRAP_EXPECT=3 TAG_KEY=consul TAG_VALUE=servers CONSUL_HTTP_ADDR=127.0.0.1:1 \
         "$@"
 }

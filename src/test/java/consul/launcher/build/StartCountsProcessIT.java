@@ -79,6 +79,17 @@ final class StartCountsProcessIT {
         assertTrue(others.size() <= MAX_JDK_CLASSES, others::toString);
     }
 
+    /// The watch opens while Consul starts, and on a busy machine both compete for the processors.
+    @Test
+    void hasTheClassesOfTheWatchInTheCache() throws IOException {
+        // The JVM loads all classes of its cache, also in exec mode.
+        String log = Files.readString(start("exec", Map.of()));
+
+        for (String name : List.of("watch.PollLoop", "watch.HealthLoop", "agent.api.ConsulClient")) {
+            assertTrue(log.contains("consul.launcher." + name + " source: shared objects file"), name);
+        }
+    }
+
     @Test
     void asksForConsulsVersionWithoutWaitingForTheMetadata() throws IOException {
         Path calls = Files.createFile(home.resolve("calls"));

@@ -84,25 +84,10 @@ public final class RunCommand {
         }
     }
 
-    /// `train`: runs a start in both modes, so that the build can record the AOT cache. The [SupervisorListener] is
-    /// created but not started: each training run would record a different part of its classes, and the JVM would
-    /// load the rest before every start.
+    /// `train`: runs a start in both modes, so that the build can record the AOT cache.
     public int train(List<String> arguments) {
         int exitCode = handOver(arguments);
-        if (exitCode != 0) {
-            return exitCode;
-        }
-        LaunchPlan plan = plan(arguments);
-        CommandCheck.requireUtf8Arguments(plan);
-        try (DataDirectory data = dataDirectory(plan)) {
-            if (!trySetUp(plan, data)) {
-                return DATA_IN_USE;
-            }
-            new EmptyClusterGuard(plan, context).run();
-            var consul = new ConsulProcess(plan, context);
-            watch(plan, consul, data);
-            return superviseWithChecks(plan, consul, NO_WATCH);
-        }
+        return exitCode == 0 ? run(arguments) : exitCode;
     }
 
     /// Any problem ends the launch here, before anything is changed.
