@@ -1,6 +1,7 @@
 package consul.launcher.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.mockec2.Ec2Mock;
@@ -112,6 +113,15 @@ final class StartCountsProcessIT {
         }
     }
 
+    /// Exec mode is for limits under which the JVM's work and a Consul may not fit side by side.
+    @Test
+    void startsNoThreadForConsulsVersionInExecMode() throws IOException {
+        List<String> all = setUp(start("exec", Map.of()));
+
+        assertTrue(all.contains("consul/launcher/agent/command/ConsulVersion"), all::toString);
+        assertFalse(all.contains("consul/launcher/start/plan/VersionPrefetch"));
+    }
+
     @Test
     void asksTheTaskAndTheInstanceOnce() {
         Map<String, String> variables = new HashMap<>(inEcs());
@@ -161,13 +171,17 @@ final class StartCountsProcessIT {
         return log;
     }
 
-    /// The classes that the JVM initialised, in order, up to one.
-    private static List<String> setUpBefore(String last, Path log) throws IOException {
-        List<String> classes = Pattern.compile("Initializing '([^']+)'")
+    /// The classes that the JVM initialised, in order.
+    private static List<String> setUp(Path log) throws IOException {
+        return Pattern.compile("Initializing '([^']+)'")
                 .matcher(Files.readString(log))
                 .results()
                 .map(found -> found.group(1))
                 .toList();
+    }
+
+    private static List<String> setUpBefore(String last, Path log) throws IOException {
+        List<String> classes = setUp(log);
         assertTrue(classes.contains(last), () -> last + " is not among " + classes);
         return classes.subList(0, classes.indexOf(last));
     }

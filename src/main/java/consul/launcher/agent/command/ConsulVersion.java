@@ -3,12 +3,14 @@ package consul.launcher.agent.command;
 import consul.launcher.host.container.CommandRunner;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// The version of the Consul binary.
 public record ConsulVersion(int major, int minor) {
@@ -36,20 +38,36 @@ public record ConsulVersion(int major, int minor) {
     }
 
     /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its
-    /// start again while the instance has no agent. A second thread that asks waits for the first one's answer.
+    /// start again while the instance has no agent. Threads that ask at the same time share one run, even if it
+    /// fails.
     public static CommandRunner askingOnce(CommandRunner runner) {
-        var answer = new AtomicReference<CommandRunner.@Nullable Result>();
+        Callable<CommandRunner.Result> ask = () -> runner.run(COMMAND);
+        var latest = new AtomicReference<>(new FutureTask<>(ask));
         return command -> {
             if (!command.equals(COMMAND)) {
                 return runner.run(command);
             }
-            synchronized (answer) {
-                if (answer.get() == null) {
-                    answer.set(runner.run(command));
-                }
-                return Objects.requireNonNull(answer.get());
-            }
+            FutureTask<CommandRunner.Result> run =
+                    latest.updateAndGet(last -> last.state() == Future.State.FAILED ? new FutureTask<>(ask) : last);
+            // Does nothing if the task has already begun.
+            run.run();
+            return resultOf(run);
         };
+    }
+
+    private static CommandRunner.Result resultOf(Future<CommandRunner.Result> run) throws IOException {
+        try {
+            return run.get();
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case Error error -> throw error;
+                case RuntimeException bug -> throw bug;
+                case null, default -> throw new IOException(e.getCause());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
     }
 
     public boolean isBefore(int otherMajor, int otherMinor) {

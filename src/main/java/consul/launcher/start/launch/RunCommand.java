@@ -46,6 +46,7 @@ public final class RunCommand {
 
     /// Runs the command as a child and returns its exit code.
     public int run(List<String> arguments) {
+        VersionPrefetch.start(arguments, context);
         while (true) {
             LaunchPlan plan = plan(arguments);
             CommandCheck.requireUtf8Arguments(plan);
@@ -92,7 +93,6 @@ public final class RunCommand {
 
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
-        VersionPrefetch.start(arguments, context);
         log.setJson(LogFormat.isJson(arguments, context.settings().container()));
         return takeover.plan(arguments);
     }

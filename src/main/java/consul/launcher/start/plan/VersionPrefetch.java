@@ -10,6 +10,8 @@ import java.util.List;
 
 /// Runs `consul version` on another thread while a launch is planned, since it takes a sixth of a start. The context's
 /// runner keeps the answer for the planner.
+///
+/// Only for a supervised start, whose limits must hold the JVM and a Consul at once. Those of exec mode may be tighter.
 public final class VersionPrefetch {
 
     private VersionPrefetch() {}
