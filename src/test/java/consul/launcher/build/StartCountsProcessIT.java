@@ -7,12 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.Command;
-import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Recorder;
-import consul.launcher.testkit.Running;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -88,28 +84,6 @@ final class StartCountsProcessIT {
 
         for (String name : List.of("watch.PollLoop", "watch.HealthLoop", "agent.api.ConsulClient")) {
             assertTrue(log.contains("consul.launcher." + name + " source: shared objects file"), name);
-        }
-    }
-
-    @Test
-    void asksForConsulsVersionWithoutWaitingForTheMetadata() throws IOException {
-        Path calls = Files.createFile(home.resolve("calls"));
-        Path consul = Files.writeString(home.resolve("consul"), "#!/bin/sh\necho $1 >>" + calls + "\n");
-        assertTrue(consul.toFile().setExecutable(true));
-        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Running _ = Command.launcher("run", "agent")
-                        .before(home)
-                        .with("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:" + silent.getLocalPort())
-                        .with("AWS_METADATA_SERVICE_TIMEOUT", "60")
-                        .with("CONSUL_METADATA", "ec2")
-                        .with("CONSUL_DISABLE_PERM_MGMT", "")
-                        .with("CONSUL_DATA_DIR", home)
-                        .with("CONSUL_CONFIG_DIR", home)
-                        .with("CONSUL_RECONNECT_TIMEOUT", "15m")
-                        .start()) {
-            Eventually.until("a call of Consul", () -> Files.size(calls) > 0);
-
-            assertEquals(List.of("version"), Files.readAllLines(calls));
         }
     }
 

@@ -46,7 +46,12 @@ public final class RunCommand {
 
     /// Runs the command as a child and returns its exit code.
     public int run(List<String> arguments) {
-        VersionPrefetch.start(arguments, context);
+        try (var _ = VersionPrefetch.start(arguments, context)) {
+            return launch(arguments);
+        }
+    }
+
+    private int launch(List<String> arguments) {
         while (true) {
             LaunchPlan plan = plan(arguments);
             CommandCheck.requireUtf8Arguments(plan);

@@ -6,26 +6,35 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.start.context.LauncherContext;
+import java.time.Duration;
 import java.util.List;
 
 /// Runs `consul version` on another thread while a launch is planned, since it takes a sixth of a start. The context's
 /// runner keeps the answer for the planner.
 ///
 /// Only for a supervised start, whose limits must hold the JVM and a Consul at once. Those of exec mode may be tighter.
-public final class VersionPrefetch {
+public final class VersionPrefetch implements AutoCloseable {
 
-    private VersionPrefetch() {}
+    /// An interrupted thread only has to kill its command.
+    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
+
+    private final Thread thread;
+
+    private VersionPrefetch(LauncherContext context) {
+        this.thread = Thread.ofPlatform().daemon().name("version").unstarted(() -> ask(context));
+    }
 
     /// @param arguments the container's arguments
-    public static void start(List<String> arguments, LauncherContext context) {
-        if (!willBeAsked(arguments, context.settings())) {
-            return;
-        }
+    public static VersionPrefetch start(List<String> arguments, LauncherContext context) {
+        var prefetch = new VersionPrefetch(context);
         try {
-            Thread.ofPlatform().daemon().name("version").start(() -> ask(context));
+            if (willBeAsked(arguments, context.settings())) {
+                prefetch.thread.start();
+            }
         } catch (OutOfMemoryError e) {
-            // The limit on threads is reached. The start goes on, only slower.
+            // The limit on threads is reached. The planner runs the command itself.
         }
+        return prefetch;
     }
 
     /// A guess, made before Consul's configuration is read. A wrong guess only costs time.
@@ -47,7 +56,18 @@ public final class VersionPrefetch {
         try {
             var _ = ConsulVersion.ask(context.runner());
         } catch (RuntimeException | Error e) {
-            // The planner asks again, and reports the failure.
+            // The planner gets the same failure or asks again.
+        }
+    }
+
+    /// Ends a command that still runs, as when the start was refused.
+    @Override
+    public void close() {
+        thread.interrupt();
+        try {
+            thread.join(LONGEST_CLOSE.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
