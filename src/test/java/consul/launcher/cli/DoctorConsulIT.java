@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,6 +14,7 @@ import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.testkit.Subnet;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -110,9 +112,11 @@ final class DoctorConsulIT {
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             LocalAgent server = start(cluster, address);
             cluster.awaitFormed();
-            for (int count = 0; count < 20; count++) {
-                held.add(new Socket(address, 8500));
-            }
+            // A place that the launcher or the test kit has at first comes free later.
+            LocalCluster.until("ten connections that Consul serves", () -> {
+                servedConnection(address).ifPresent(held::add);
+                return held.size() == 10;
+            });
 
             String said = cluster.ask(server, "doctor").exits(1).stdout();
 
@@ -122,6 +126,22 @@ final class DoctorConsulIT {
                 socket.close();
             }
         }
+    }
+
+    /// An open connection to the API; empty if Consul turns it away.
+    private static Optional<Socket> servedConnection(String address) throws IOException {
+        byte[] served = "HTTP/1.1 200".getBytes(US_ASCII);
+        Socket socket = new Socket(address, 8500);
+        try {
+            socket.getOutputStream().write("GET /v1/status/leader HTTP/1.1\r\nHost: consul\r\n\r\n".getBytes(US_ASCII));
+            if (Arrays.equals(served, socket.getInputStream().readNBytes(served.length))) {
+                return Optional.of(socket);
+            }
+        } catch (SocketException e) {
+            // Consul has reset the connection.
+        }
+        socket.close();
+        return Optional.empty();
     }
 
     @Test
