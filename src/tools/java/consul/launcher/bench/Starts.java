@@ -197,19 +197,17 @@ final class Starts {
             Process process = builder.start();
             // The JDK is back once the program has taken the place of the JDK's helper.
             long begin = System.nanoTime();
-            var _ = process.onExit().thenRun(() -> endWait(pipe));
+            var ended = process.onExit().thenRun(() -> endWait(pipe));
             boolean well = pipe.read() == 's';
             long end = System.nanoTime();
-            process.waitFor();
+            // A byte that is still being written would reach the next start.
+            ended.join();
             if (!well) {
                 throw new IllegalStateException(way + " didn't start Consul:\n" + Files.readString(log));
             }
             return (end - begin) / 1e6;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
         }
     }
 
@@ -218,7 +216,7 @@ final class Starts {
         try {
             pipe.write('x');
         } catch (IOException e) {
-            // The wait is over, and the pipe is closed.
+            throw new UncheckedIOException(e);
         }
     }
 
