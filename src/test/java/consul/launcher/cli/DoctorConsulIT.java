@@ -112,7 +112,7 @@ final class DoctorConsulIT {
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             LocalAgent server = start(cluster, address);
             cluster.awaitFormed();
-            // A place that the launcher or the test kit has at first comes free later.
+            // Only served connections count: those of the launcher and the test kit may close, and free a place.
             LocalCluster.until("ten connections that Consul serves", () -> {
                 servedConnection(address).ifPresent(held::add);
                 return held.size() == 10;

@@ -200,7 +200,7 @@ final class Starts {
             var ended = process.onExit().thenRun(() -> endWait(pipe));
             boolean well = pipe.read() == 's';
             long end = System.nanoTime();
-            // A byte that is still being written would reach the next start.
+            // Wait for the byte of endWait. Written late, it would make the next start look failed.
             ended.join();
             if (!well) {
                 throw new IllegalStateException(way + " didn't start Consul:\n" + Files.readString(log));
