@@ -4,6 +4,7 @@ import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.MarkFile;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.files.NoFollow;
 import java.io.IOException;
@@ -24,6 +25,10 @@ public record OutageSnapshot(DataFiles files) {
     private static final String NAME = "state.snap";
 
     ApiAnswer<?> take(Agents agents) throws IOException {
+        if (MarkFile.diverged(new LauncherFiles(files)).exists() && files.exists(DIRECTORY)) {
+            // The file is the only copy of the state from before the server followed another cluster.
+            return agents.takeSnapshot(NOWHERE);
+        }
         files.delete(UNFINISHED);
         try (HeldDirectory data = files.openDirectory("")) {
             var onlyOwner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));

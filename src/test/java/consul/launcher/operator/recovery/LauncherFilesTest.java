@@ -13,6 +13,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.log.Log;
@@ -365,6 +366,17 @@ final class LauncherFilesTest {
                 String.valueOf(e.getMessage()).startsWith("a copy of " + data.resolve("raft") + " needs "),
                 e::toString);
         assertFalse(Files.exists(data.resolve(BACKUP + ".part")));
+    }
+
+    @Test
+    void keepsTheOldStateOfASurvivorThatHasFollowedAnotherCluster() throws IOException {
+        Path saved = Files.createDirectory(data.resolve("before-outage")).resolve("state.snap");
+        Files.writeString(saved, "the old state");
+        MarkFile.diverged(new LauncherFiles(data)).write();
+
+        copier.keepSnapshot(new Outage());
+
+        assertEquals("the old state", Files.readString(saved));
     }
 
     @Test
