@@ -6,6 +6,8 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.api.VoterProgress;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
@@ -47,6 +49,9 @@ final class StatusSurvey {
     /// For EC2's request alone. An instance without a route to EC2 shouldn't wait for the whole timeout.
     private static final Duration EC2_LIMIT = Duration.ofSeconds(5);
 
+    /// The wait for the voters' logs ends this long before the timeout, so that its last answer isn't late.
+    private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
+
     private final LauncherContext context;
     private final RunningSetup setup;
     private final Settings settings;
@@ -71,7 +76,8 @@ final class StatusSurvey {
     ClusterStatus take() {
         CompletableFuture<ApiAnswer<String>> pendingLeader = deadline.ask(agent::leader);
         CompletableFuture<ServerAnswers> servers = Deadline.inBackground(() -> ServerAnswers.take(agent, deadline));
-        var probe = new AlarmFactsProbe(setup.agent(), agent, new LauncherFiles(data), context.clock());
+        var probe = new AlarmFactsProbe(
+                setup.agent(), agent, new VoterProgress(), new LauncherFiles(data), context.clock());
         var protections = new ProtectionSurvey(setup, agent, deadline);
         protections.askStore(
                 new SnapshotAge(setup.agent(), data, context.clock().instant()));
@@ -83,7 +89,9 @@ final class StatusSurvey {
                 Deadline.inBackground(() -> new ForeignServers(agent, servers.join(), deadline).describe());
         boolean hasLeader = !leaderAddress.isEmpty();
         CompletableFuture<Boolean> pendingSilence = Deadline.inBackground(() -> hasLeader && isLeaderSilent());
-        AlarmFacts vitals = hasLeader ? vitalsWithLeader(probe) : probe.withoutLeader();
+        CompletableFuture<ApiAnswer<Voters>> voters =
+                deadline.ask(() -> new ApiAnswer.Ok<>(hasLeader ? probe.voters(this::mayWait) : Voters.UNKNOWN));
+        AlarmFacts vitals = hasLeader ? vitalsWithLeader(probe, voters) : probe.withoutLeader();
         boolean isLeaderSilent = pendingSilence.join();
 
         ServerAnswers answers = servers.join();
@@ -95,6 +103,7 @@ final class StatusSurvey {
         return new ClusterStatus(
                 isLeaderSilent ? probe.withoutLeader() : vitals,
                 ServerTable.of(answers, leaderAddress, expectedServers()),
+                voters.join().toOptional().map(Voters::stalled).orElse(List.of()),
                 answers.members().toOptional().map(StatusSurvey::clients),
                 states,
                 settings.recovery().mode() != RecoveryMode.OFF && isServer,
@@ -104,6 +113,10 @@ final class StatusSurvey {
                 isLeaderSilent ? Optional.of(nameOf(leaderAddress, answers)) : Optional.empty(),
                 late,
                 otherCluster.join());
+    }
+
+    private boolean mayWait() {
+        return deadline.isFurtherAwayThan(LAST_REQUEST);
     }
 
     /// A read that is late within a short `--timeout` shows no failure.
@@ -127,12 +140,11 @@ final class StatusSurvey {
                 : settings.agent().bootstrapExpect().orElse(0);
     }
 
-    private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe) {
+    private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe, CompletableFuture<ApiAnswer<Voters>> pendingVoters) {
         var pendingRestore = deadline.ask(() -> new ApiAnswer.Ok<>(probe.waitsForRestore()));
-        var pendingTolerance = deadline.ask(() -> new ApiAnswer.Ok<>(probe.failureTolerance()));
         var pendingMinQuorum = deadline.ask(() -> new ApiAnswer.Ok<>(probe.excessMinQuorum()));
         ApiAnswer<Boolean> restore = pendingRestore.join();
-        ApiAnswer<Optional<Integer>> tolerance = pendingTolerance.join();
+        ApiAnswer<Optional<Integer>> tolerance = pendingVoters.join().map(Voters::failureTolerance);
         ApiAnswer<Optional<MinQuorum>> minQuorum = pendingMinQuorum.join();
         noteIfLate(Question.RESTORE, restore.isLate());
         noteIfLate(Question.TOLERANCE, tolerance.isLate() || minQuorum.isLate());

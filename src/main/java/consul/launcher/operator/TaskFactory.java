@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
 import consul.launcher.common.log.Log;
@@ -118,7 +119,8 @@ final class TaskFactory {
 
     private Task hook(String name) {
         LifecycleActions group = new LifecycleActions(settings, this::identity, observer.ec2());
-        return new HookTask(name, settings.agent().bootstrapExpect().orElse(0), agent, group::send, observer.clock());
+        int expectedServers = settings.agent().bootstrapExpect().orElse(0);
+        return new HookTask(name, expectedServers, agent, new VoterProgress(), group::send, observer.clock());
     }
 
     private List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) throws IOException {

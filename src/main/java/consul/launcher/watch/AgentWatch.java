@@ -1,6 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiLiveness;
+import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.agent.data.SnapshotParts;
@@ -87,7 +88,7 @@ public final class AgentWatch implements SupervisorListener {
         this.opener = opener;
         this.leaveMode = leaveMode;
         this.stopTimeout = stopTimeout;
-        this.leave = new LeaveProcedure(leaveMode, stopTimeout, sleeper, threads, log);
+        this.leave = new LeaveProcedure(leaveMode, stopTimeout, new VoterProgress(), sleeper, threads, log);
         this.readyFile = readyFile;
         this.nodeId = nodeId;
         this.stepLimit = Collections.min(List.of(LONGEST_STEP, stopTimeout.dividedBy(5)));

@@ -95,7 +95,7 @@ final class PollLoop {
         this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.restarts = new ClientRestarts(agent.controls().pause(), agent.clock(), log);
         this.healthLoop = new HealthLoop(agent, restarts, isEnding, log);
-        this.termination = new TerminationPoll(agent, this::endWithInstance, leave::isLeaving, log);
+        this.termination = new TerminationPoll(agent, this::endWithInstance, leave, log);
         this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
         this.access = new AgentAccessPoll(
                 agent.reporting().features(), client, agent.reporting().observations(), log);

@@ -237,6 +237,17 @@ final class StatusTest {
     }
 
     @Test
+    void namesAVoterThatStoresNothingAndDoesNotCountIt() throws IOException {
+        own.lastIndexes.put(follower.id, 99L);
+
+        Said said = status("--json");
+
+        assertEquals(0, said.json().path("failureTolerance").asInt(-1), said::text);
+        assertFalse(said.json().path("survivesZone").asBoolean(true), said::text);
+        assertTrue(said.text().contains(follower.name + " stores none of the leader's writes"), said::text);
+    }
+
+    @Test
     void namesAServerThatDeniesTheTokenAndHasAnotherLeader() {
         own.configuration = List.of(own.asVoter(), leader.asVoter());
         leader.configuration = own.configuration;

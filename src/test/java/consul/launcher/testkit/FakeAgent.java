@@ -72,6 +72,9 @@ public final class FakeAgent implements AutoCloseable {
     /// The ids of servers that autopilot calls unhealthy.
     public final Set<String> unhealthy = new ConcurrentSkipListSet<>();
 
+    /// The last index that autopilot has of a server, by its id. The others have [#index].
+    public final Map<String, Long> lastIndexes = new ConcurrentHashMap<>();
+
     /// @param letter names the instance `i-0000000x`, the node `id-x`
     /// @param number ends the address 10.0.0.x
     public FakeAgent(String letter, int number) {
@@ -174,6 +177,7 @@ public final class FakeAgent implements AutoCloseable {
         return switch (path) {
             case "/v1/operator/autopilot/health" -> reply(200, health());
             case "/v1/operator/raft/transfer-leader" -> reply(200, "{\"Success\": true}");
+            case "/v1/operator/raft/configuration" -> reply(200, health());
             case "/v1/agent/leave" -> reply(200, "");
             case "/v1/status/leader" -> reply(200, "\"" + leader + "\"");
             case "/v1/status/peers" ->
@@ -234,11 +238,21 @@ public final class FakeAgent implements AutoCloseable {
                 + List.of(Member.Status.values()).indexOf(member.status()) + ", \"Tags\": {" + tags + "}}";
     }
 
-    private String health() {
-        return configuration.stream()
-                .map(one -> "{\"ID\": \"" + one.id() + "\", \"SerfStatus\": \"alive\", \"Voter\": " + one.voter()
-                        + ", \"Healthy\": " + !unhealthy.contains(one.id()) + "}")
-                .collect(Collectors.joining(",", "{\"Servers\": [", "]}"));
+    /// Autopilot's answer, which has the fields of the raft configuration too.
+    public String health() {
+        return configuration.stream().map(this::healthOf).collect(Collectors.joining(",", "{\"Servers\": [", "]}"));
+    }
+
+    private String healthOf(RaftServer one) {
+        return """
+                {"ID": "%s", "Name": "%s", "SerfStatus": "alive", "Leader": %s, "Voter": %s, "Healthy": %s,
+                 "LastIndex": %d}""".formatted(
+                        one.id(),
+                        one.id().replace("id-", "i-0000000"),
+                        one.address().equals(leader),
+                        one.voter(),
+                        !unhealthy.contains(one.id()),
+                        lastIndexes.getOrDefault(one.id(), index));
     }
 
     /// The paths that were asked, each once.

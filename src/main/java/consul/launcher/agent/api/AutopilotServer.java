@@ -9,8 +9,24 @@ import java.util.List;
 ///
 /// @param id the raft id, which is the node's id
 /// @param serfStatus `alive`, `leaving`, `left` or `failed`
-/// @param healthy alive, in contact with the leader, and not far behind its log
-public record AutopilotServer(String id, String serfStatus, boolean voter, boolean healthy) {
+/// @param healthy alive, in contact with the leader, and not far behind its log. That can be outdated, so count voters
+///     by [VoterProgress]
+/// @param lastIndex the end of its raft log, when the leader last got its figures
+public record AutopilotServer(
+        String id, String name, String serfStatus, boolean leader, boolean voter, boolean healthy, long lastIndex) {
+
+    boolean isAlive() {
+        return serfStatus.equals("alive");
+    }
+
+    /// The end of the leader's raft log; 0 just after an election.
+    public static long leadersIndex(List<AutopilotServer> servers) {
+        return servers.stream()
+                .filter(AutopilotServer::leader)
+                .mapToLong(AutopilotServer::lastIndex)
+                .max()
+                .orElse(0);
+    }
 
     static List<AutopilotServer> list(JsonNode health) throws JsonException {
         // A new leader lists no servers until its first health check.
@@ -20,7 +36,7 @@ public record AutopilotServer(String id, String serfStatus, boolean voter, boole
         return Json.list(health, "Servers", AutopilotServer::of);
     }
 
-    static long lastIndex(JsonNode health) {
+    static long highestIndex(JsonNode health) {
         return health.path("Servers")
                 .valueStream()
                 .mapToLong(server -> server.path("LastIndex").asLong())
@@ -31,8 +47,11 @@ public record AutopilotServer(String id, String serfStatus, boolean voter, boole
     private static AutopilotServer of(JsonNode json) throws JsonException {
         return new AutopilotServer(
                 Json.text(json, "ID"),
+                json.path("Name").asText(),
                 Json.text(json, "SerfStatus"),
+                json.path("Leader").asBoolean(),
                 Json.flag(json, "Voter"),
-                Json.flag(json, "Healthy"));
+                Json.flag(json, "Healthy"),
+                json.path("LastIndex").asLong());
     }
 }

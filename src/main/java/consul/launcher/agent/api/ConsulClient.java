@@ -263,13 +263,19 @@ public final class ConsulClient {
 
     /// The last index of the longest raft log, as the leader saw it seconds ago; 0 just after an election.
     public ApiAnswer<Long> lastIndexOfServers() {
-        return transport.json(autopilotHealthRequest(), AutopilotServer::lastIndex);
+        return transport.json(autopilotHealthRequest(), AutopilotServer::highestIndex);
     }
 
     private static ApiRequest autopilotHealthRequest() {
         return get("/v1/operator/autopilot/health")
                 .needing(AclRule.OPERATOR_READ)
                 .accepting(429); // a server is unhealthy
+    }
+
+    /// The raft ids in the leader's configuration. A server's own configuration is only as new as its log.
+    public ApiAnswer<List<String>> raftIds() {
+        ApiRequest request = get("/v1/operator/raft/configuration").needing(AclRule.OPERATOR_READ);
+        return transport.json(request, json -> Json.list(json, "Servers", server -> Json.text(server, "ID")));
     }
 
     /// Autopilot's `min_quorum`, as the cluster's state has it.

@@ -60,6 +60,10 @@ public final class Deadline {
         return inBackground(work).completeOnTimeout(ifLate, nanosLeft(), TimeUnit.NANOSECONDS);
     }
 
+    public boolean isFurtherAwayThan(Duration time) {
+        return nanosLeft() > time.toNanos();
+    }
+
     private long nanosLeft() {
         return limit.toNanos() - (System.nanoTime() - startNanos);
     }

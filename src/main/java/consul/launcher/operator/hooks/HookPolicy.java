@@ -1,12 +1,11 @@
 package consul.launcher.operator.hooks;
 
-import consul.launcher.agent.api.AutopilotServer;
-import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.task.Decision;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 
 /// Decides how to answer an autoscaling group that waits in a lifecycle hook for a server's instance. Pure.
 ///
@@ -26,24 +25,21 @@ final class HookPolicy {
 
     private HookPolicy() {}
 
-    /// @param servers as the leader's autopilot sees them; empty if that isn't known
     /// @param expected how many servers the cluster is to have; 0 if that isn't known
-    static Decision<Answer> launching(List<AutopilotServer> servers, String ownId, int expected, Duration waited) {
-        List<AutopilotServer> voters =
-                servers.stream().filter(AutopilotServer::voter).toList();
-        List<AutopilotServer> healthy =
-                voters.stream().filter(AutopilotServer::healthy).toList();
-        if (!includes(voters, ownId)) {
+    static Decision<Answer> launching(Voters voters, String ownId, int expected, Duration waited) {
+        Optional<Voters.Voter> own = voters.find(ownId);
+        if (own.isEmpty()) {
             return keepWaiting("this server is no voter yet", waited);
         }
-        if (!includes(healthy, ownId)) {
+        if (!own.get().works()) {
             return keepWaiting("this server isn't healthy yet", waited);
         }
-        boolean survivesLoss = Quorum.isReached(healthy.size() - 1, voters.size());
+        boolean survivesLoss = voters.failureTolerance().orElse(0) > 0;
         boolean shouldSurviveLoss = expected == 0 || expected >= SMALLEST_REDUNDANT_CLUSTER;
         if (shouldSurviveLoss && !survivesLoss) {
-            String count = healthy.size() + " healthy voters of " + voters.size();
-            return keepWaiting("with " + count + " the cluster can't survive the loss of one", waited);
+            String count = voters.working() + " healthy voters of " + voters.size();
+            return keepWaiting(
+                    voters.withFaults("with " + count + " the cluster can't survive the loss of one"), waited);
         }
         return complete("this server is a healthy voter of " + voters.size());
     }
@@ -53,10 +49,6 @@ final class HookPolicy {
             return complete("this server has left the cluster");
         }
         return keepWaiting("this server hasn't left the cluster yet", waited);
-    }
-
-    private static boolean includes(List<AutopilotServer> servers, String id) {
-        return servers.stream().anyMatch(server -> server.id().equals(id));
     }
 
     private static Decision<Answer> complete(String reason) {

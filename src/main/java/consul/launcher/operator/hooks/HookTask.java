@@ -1,8 +1,9 @@
 package consul.launcher.operator.hooks;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.VoterProgress;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
@@ -13,7 +14,6 @@ import consul.launcher.operator.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Answers one lifecycle hook as the [HookPolicy] decides. Only the group's responses show whether it is waiting, so a
@@ -37,6 +37,7 @@ public final class HookTask implements Task {
     private final String hook;
     private final int expectedServers;
     private final ConsulClient agent;
+    private final VoterProgress progress;
     private final Group group;
     private final InstantSource clock;
 
@@ -44,10 +45,17 @@ public final class HookTask implements Task {
     private Instant nextRepeat = Instant.MIN;
 
     /// @param expectedServers the cluster's size; 0 if it isn't known
-    public HookTask(String hook, int expectedServers, ConsulClient agent, Group group, InstantSource clock) {
+    public HookTask(
+            String hook,
+            int expectedServers,
+            ConsulClient agent,
+            VoterProgress progress,
+            Group group,
+            InstantSource clock) {
         this.hook = hook;
         this.expectedServers = expectedServers;
         this.agent = agent;
+        this.progress = progress;
         this.group = group;
         this.clock = clock;
     }
@@ -71,11 +79,11 @@ public final class HookTask implements Task {
         // Without a leader Consul holds the request for the servers' health, and logs an error.
         String leader = agent.leader().toOptional().orElse("");
         if (!leader.isEmpty()
-                && agent.autopilotHealth() instanceof ApiAnswer.Ok(List<AutopilotServer> servers)
+                && progress.judge(agent, /* mayWait= */ () -> true) instanceof ApiAnswer.Ok(Voters voters)
                 && agent.nodeId() instanceof ApiAnswer.Ok(String ownId)) {
-            return HookPolicy.launching(servers, ownId, expectedServers, waited);
+            return HookPolicy.launching(voters, ownId, expectedServers, waited);
         }
-        return HookPolicy.launching(List.of(), "", expectedServers, waited);
+        return HookPolicy.launching(Voters.UNKNOWN, "", expectedServers, waited);
     }
 
     /// Sends a new answer at once, and the same one every 20 s.

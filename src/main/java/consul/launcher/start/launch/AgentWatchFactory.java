@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -216,7 +217,8 @@ final class AgentWatchFactory {
         if (role != AgentRole.SERVER) {
             return Optional.empty();
         }
-        var probe = new AlarmFactsProbe(plan.membership().setup().orElseThrow(), client, files, context.clock());
+        var probe = new AlarmFactsProbe(
+                plan.membership().setup().orElseThrow(), client, new VoterProgress(), files, context.clock());
         return settings.environment()
                 .value(Variables.CONSUL_STATUS_LOG)
                 .map(mark -> new StatusLine(mark, probe, protections, log));

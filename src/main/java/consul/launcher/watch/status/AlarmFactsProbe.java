@@ -4,11 +4,11 @@ import static consul.launcher.common.protocol.Prerequisite.SNAPSHOT_ROUND;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.api.StateClient;
+import consul.launcher.agent.api.VoterProgress;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.protocol.Prerequisite.Observation;
@@ -26,14 +26,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// Reads the [AlarmFacts] from the local agent, the data directory and the variables.
 ///
 /// @param clock the system clock, because its times are compared with those of other machines
-public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFiles files, InstantSource clock) {
+public record AlarmFactsProbe(
+        AgentSetup setup, ConsulClient agent, VoterProgress progress, LauncherFiles files, InstantSource clock) {
 
     /// A leader that leaves a read unanswered for this long counts as no leader. One that is only busy answers sooner.
     public static final Duration LEADER_PATIENCE = Duration.ofSeconds(15);
@@ -44,7 +45,9 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
             return withoutLeader();
         }
         Optional<Boolean> overdue = setup.asksForSnapshots() ? snapshotOverdue() : Optional.empty();
-        return withLeader(waitsForRestore(), failureTolerance(), overdue, excessMinQuorum());
+        // A stall shows from one status line to the next, so no line has to wait for it.
+        Voters voters = voters(/* mayWait= */ () -> false);
+        return withLeader(waitsForRestore(), voters.failureTolerance(), overdue, excessMinQuorum());
     }
 
     /// The facts for an agent that has a leader, from the given answers and local files. Makes no request.
@@ -100,14 +103,9 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
         }
     }
 
-    /// Needs a leader.
-    public Optional<Integer> failureTolerance() {
-        List<AutopilotServer> voters = voters();
-        if (voters.isEmpty()) {
-            return Optional.empty();
-        }
-        int healthy = (int) voters.stream().filter(AutopilotServer::healthy).count();
-        return Optional.of(Math.max(0, healthy - Quorum.of(voters.size())));
+    /// See [VoterProgress#judge]. Unknown if autopilot can't be asked.
+    public Voters voters(BooleanSupplier mayWait) {
+        return progress.judge(agent, mayWait).toOptional().orElse(Voters.UNKNOWN);
     }
 
     /// Empty while the cluster has as many voters as the setting says, since it may run more servers than it expects.
@@ -125,14 +123,8 @@ public record AlarmFactsProbe(AgentSetup setup, ConsulClient agent, LauncherFile
     }
 
     private boolean exceedsVoters(MinQuorum minQuorum) {
-        List<AutopilotServer> voters = voters();
-        return !voters.isEmpty() && minQuorum.value() > voters.size();
-    }
-
-    /// None if autopilot can't be asked.
-    private List<AutopilotServer> voters() {
-        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
-        return servers.stream().filter(AutopilotServer::voter).toList();
+        int voters = voters(/* mayWait= */ () -> false).size();
+        return voters > 0 && minQuorum.value() > voters;
     }
 
     /// If the leader can't read when the next snapshot is due, it counts as overdue: that leader can't take a snapshot

@@ -1,6 +1,7 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.api.Voters.Voter;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 public record ClusterStatus(
         AlarmFacts facts,
         ServerTable servers,
+        List<Voter> stalledVoters,
         Optional<Clients> clients,
         Protections protections,
         boolean expectsRecovery,
@@ -39,6 +41,7 @@ public record ClusterStatus(
     public static final String LATE = "no answer in time";
 
     private static final String ASK_RECOVERY = "run 'consul-launcher recovery status' on a server";
+    private static final String ASK_DOCTOR = "run 'consul-launcher doctor' on that server";
     private static final String READ_PLAN = "read it with 'consul-launcher recovery plan'";
 
     /// The thresholds of the templates' alarms.
@@ -109,7 +112,8 @@ public record ClusterStatus(
 
     /// See [ServerTable#survivesZone]. Empty if the members couldn't be listed, because no other server was asked then.
     public Optional<Boolean> survivesZone() {
-        return clients.isEmpty() ? Optional.empty() : servers.survivesZone();
+        List<String> stalled = stalledVoters.stream().map(Voter::name).toList();
+        return clients.isEmpty() ? Optional.empty() : servers.survivesZone(stalled);
     }
 
     /// The names of everything that is unknown only because its request timed out.
@@ -144,6 +148,7 @@ public record ClusterStatus(
         }
         facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
+            stalledVoters.stream().map(ClusterStatus::ofStall).forEach(found::add);
             ofTolerance().ifPresent(found::add);
             facts.excessMinQuorum().map(ClusterStatus::ofMinQuorum).ifPresent(found::add);
             ofRecovery().ifPresent(found::add);
@@ -208,6 +213,10 @@ public record ClusterStatus(
         return warning(excess.describe() + ": " + MinQuorum.remedy(excess.size()), "waiting");
     }
 
+    private static Finding ofStall(Voter voter) {
+        return new Finding(Level.WARNING, "the voter " + voter.describe(), "stalled-voter", Optional.of(ASK_DOCTOR));
+    }
+
     private Optional<Finding> ofTolerance() {
         if (servers.isSingleServer()) {
             return Optional.empty();
@@ -226,7 +235,7 @@ public record ClusterStatus(
         }
         // Autopilot calls a voter unhealthy as soon as its last contact is 200 ms old.
         long voters = servers.rows().stream().filter(ServerTable.Row::votes).count();
-        if (voters > Quorum.of((int) voters) && servers.allVotersRun()) {
+        if (voters > Quorum.of((int) voters) && servers.allVotersRun() && stalledVoters.isEmpty()) {
             return Optional.of("all voters are alive, but autopilot finds some slow or behind, so one more failed"
                     + " server may end the quorum");
         }

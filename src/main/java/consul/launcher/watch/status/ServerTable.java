@@ -155,10 +155,14 @@ public record ServerTable(List<Row> rows, int expected) {
 
     /// Whether the voters that answer are still a majority after the loss of any one Availability Zone. Empty if a
     /// voter's zone isn't known, as when its request timed out.
-    public Optional<Boolean> survivesZone() {
+    ///
+    /// @param stalled the names of voters that don't count, although they may answer
+    public Optional<Boolean> survivesZone(List<String> stalled) {
         List<Row> voters = rows.stream().filter(Row::votes).toList();
-        List<Row> running =
-                voters.stream().filter(row -> row.answers() || row.isLate()).toList();
+        List<Row> running = voters.stream()
+                .filter(row -> row.answers() || row.isLate())
+                .filter(row -> !stalled.contains(row.name()))
+                .toList();
         if (running.isEmpty() || running.stream().anyMatch(row -> row.zone().isEmpty())) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
@@ -9,6 +10,10 @@ import consul.launcher.common.log.Log;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.health.ApiFeature;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -94,7 +99,7 @@ public final class LeadershipTransfer {
         if (!noRoute && !hasStatus(failure, 500)) {
             return false;
         }
-        for (RaftServer voter : self.otherVoters()) {
+        for (RaftServer voter : longestLogFirst(self.otherVoters())) {
             if (abandoned || !knownLeader().equals(ownAddress)) {
                 return false;
             }
@@ -104,6 +109,16 @@ public final class LeadershipTransfer {
             }
         }
         return false;
+    }
+
+    /// The order in which raft itself picks a successor. A transfer to a stalled voter blocks writes until it times
+    /// out.
+    private List<RaftServer> longestLogFirst(List<RaftServer> voters) {
+        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
+        Map<String, Long> lastIndexes = new HashMap<>();
+        servers.forEach(server -> lastIndexes.put(server.id(), server.lastIndex()));
+        Comparator<RaftServer> byLog = Comparator.comparing(voter -> lastIndexes.getOrDefault(voter.id(), 0L));
+        return voters.stream().sorted(byLog.reversed()).toList();
     }
 
     private static boolean succeeded(ApiAnswer<Boolean> answer) {

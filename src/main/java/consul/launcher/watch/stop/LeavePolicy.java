@@ -2,6 +2,7 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.api.Voters;
 import java.time.Duration;
 import java.util.List;
 
@@ -47,26 +48,22 @@ final class LeavePolicy {
         return LeaveDecision.stay("the servers' health is unknown: " + why);
     }
 
-    /// @param servers as the leader's autopilot sees them
-    static LeaveDecision decide(List<AutopilotServer> servers, String ownId) {
-        if (servers.isEmpty()) {
+    static LeaveDecision decide(Voters voters, String ownId) {
+        if (voters.size() == 0) {
             // A new leader returns an empty list until its first health check.
             return unknown("the leader's autopilot lists no server");
         }
-        List<AutopilotServer> voters =
-                servers.stream().filter(AutopilotServer::voter).toList();
-        List<AutopilotServer> others =
-                voters.stream().filter(voter -> !voter.id().equals(ownId)).toList();
-        long healthy = others.stream().filter(AutopilotServer::healthy).count();
+        Voters others = voters.only(voter -> !voter.id().equals(ownId));
         if (others.size() == voters.size()) {
             return LeaveDecision.leave("the instance is going away, and this server is not a voter");
         }
-        if (others.isEmpty()) {
+        if (others.size() == 0) {
             return LeaveDecision.stay("this is the only voter, and leaving would end the cluster");
         }
-        String share = healthy + " of the " + others.size() + " voters";
-        if (!Quorum.isReached(healthy, others.size())) {
-            return LeaveDecision.stay("only " + share + " that would be left are healthy, which is no quorum");
+        String share = others.working() + " of the " + others.size() + " voters";
+        if (!Quorum.isReached(others.working(), others.size())) {
+            return LeaveDecision.stay(
+                    others.withFaults("only " + share + " that would be left are healthy, which is no quorum"));
         }
         return LeaveDecision.leave("the instance is going away, and " + share + " left are healthy");
     }

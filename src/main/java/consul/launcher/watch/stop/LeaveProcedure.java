@@ -4,12 +4,14 @@ import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.api.VoterProgress;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.watch.context.Threads;
+import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class LeaveProcedure {
 
     private final LeaveMode mode;
     private final Duration stopTimeout;
+    private final VoterProgress progress;
     private final Sleeper sleeper;
     private final Threads threads;
     private final Log log;
@@ -48,9 +51,11 @@ public final class LeaveProcedure {
     private volatile @Nullable RaftRemoval lastRemoval;
 
     /// @param stopTimeout after which the supervisor kills an agent that was told to leave
-    public LeaveProcedure(LeaveMode mode, Duration stopTimeout, Sleeper sleeper, Threads threads, Log log) {
+    public LeaveProcedure(
+            LeaveMode mode, Duration stopTimeout, VoterProgress progress, Sleeper sleeper, Threads threads, Log log) {
         this.mode = mode;
         this.stopTimeout = stopTimeout;
+        this.progress = progress;
         this.sleeper = sleeper;
         this.threads = threads;
         this.log = log;
@@ -66,6 +71,16 @@ public final class LeaveProcedure {
     /// Whether the agent has been told to leave.
     public boolean isLeaving() {
         return leaving;
+    }
+
+    /// Autopilot's servers, for a server that waits for its turn to leave. A stop has no time to watch the voters, and
+    /// goes by these observations. Empty during a leave and without a leader, since Consul would hold the request,
+    /// and then log an error.
+    List<AutopilotServer> observeServers(ConsulClient agent) {
+        if (leaving || !AgentObservation.of(agent.leader()).hasLeader()) {
+            return List.of();
+        }
+        return progress.observe(agent).toOptional().orElse(List.of());
     }
 
     /// The container is being stopped, so there will be no later attempt.
@@ -192,15 +207,18 @@ public final class LeaveProcedure {
         if (address.isEmpty()) {
             return LeaveDecision.stay("there is no leader to take this server out of the raft configuration");
         }
-        ApiAnswer<List<AutopilotServer>> health = agent.autopilotHealth();
-        if (!(health instanceof ApiAnswer.Ok(List<AutopilotServer> servers))) {
-            return LeavePolicy.unknown(health.describe());
+        // A stopping server needs its time for the leave, and its vote ends either way.
+        ApiAnswer<Voters> judged = progress.judge(agent, () -> !stopRequested);
+        ApiAnswer<Voters> current = judged.then(voters -> withoutRemoved(voters, agent));
+        if (!(current instanceof ApiAnswer.Ok(Voters voters))) {
+            return LeavePolicy.unknown(current.describe());
         }
-        // For up to 2 s autopilot still lists a server that has been removed.
-        List<String> ids = self.raftServers().stream().map(RaftServer::id).toList();
-        List<AutopilotServer> current =
-                servers.stream().filter(server -> ids.contains(server.id())).toList();
-        return LeavePolicy.decide(current, self.nodeId());
+        return LeavePolicy.decide(voters, self.nodeId());
+    }
+
+    /// For up to 2 s autopilot still lists a server that has been removed.
+    private static ApiAnswer<Voters> withoutRemoved(Voters voters, ConsulClient agent) {
+        return agent.raftIds().map(ids -> voters.only(voter -> ids.contains(voter.id())));
     }
 
     private void keepRemoved(RaftRemoval removal, CountDownLatch until) {

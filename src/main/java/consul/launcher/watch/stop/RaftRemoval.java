@@ -61,7 +61,7 @@ final class RaftRemoval {
             return;
         }
         ApiAnswer<String> answer = server.removePeer(self.nodeId());
-        removed = answer instanceof ApiAnswer.Ok;
+        removed = answer instanceof ApiAnswer.Ok || isUnknownToLeader(answer);
         denied = answer instanceof ApiAnswer.Denied;
         if (denied) {
             log.warn("this server leaves by gossip alone, and stays a voter if the leader misses that: "
@@ -69,6 +69,12 @@ final class RaftRemoval {
         } else if (!removed) {
             log.info("the leader hasn't removed this server from the raft configuration: " + answer.describe());
         }
+    }
+
+    /// A stalled server never stores the removal, so it goes on listing a server that the leader has removed.
+    private static boolean isUnknownToLeader(ApiAnswer<String> answer) {
+        return answer instanceof ApiAnswer.Refused<String> refused
+                && refused.text().contains("not found in the Raft configuration");
     }
 
     boolean isRemoved() {
@@ -82,10 +88,15 @@ final class RaftRemoval {
 
     /// Whether another server's raft configuration confirms that this server is removed. Call it after Consul has
     /// exited. If no other server's API can be reached, the leader's last answer counts.
+    ///
+    /// A stalled follower may never have listed this server. So unless the leader has answered the removal, a
+    /// follower's word counts only if no other server contradicts it.
     boolean isConfirmed() {
         if (isOnlyVoter()) {
             return true;
         }
+        boolean isListed = false;
+        boolean isMissing = false;
         for (String peer : peers) {
             if (peer.equals(address)) {
                 continue;
@@ -100,13 +111,21 @@ final class RaftRemoval {
                 // A server of another datacenter has taken over the address of a dead peer.
                 continue;
             }
-            if (!shown.contains(address)) {
+            if (shown.contains(address)) {
+                isListed = true;
+                removed = false;
+                removeThrough(other);
+            } else if (removed || isLeader(other, peer)) {
                 return true;
+            } else {
+                isMissing = true;
             }
-            removed = false;
-            removeThrough(other);
         }
-        return removed;
+        return removed || (isMissing && !isListed);
+    }
+
+    private static boolean isLeader(ConsulClient server, String raftAddress) {
+        return server.leader() instanceof ApiAnswer.Ok(String leader) && leader.equals(raftAddress);
     }
 
     /// What the user can do if the removal isn't confirmed.

@@ -8,12 +8,10 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.PollBackoff;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.Timed;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /// Asks the metadata service whether the instance is being terminated. If so, makes a server leave the cluster.
 public final class TerminationPoll {
@@ -24,17 +22,17 @@ public final class TerminationPoll {
 
     private final WatchedAgent agent;
     private final Runnable whenInstanceEnds;
-    private final BooleanSupplier isLeaving;
+    private final LeaveProcedure leave;
     private final Log announcements;
     private final Log failures;
     private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
 
     private volatile Timed<AgentState.Instance> instance;
 
-    public TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, BooleanSupplier isLeaving, Log log) {
+    public TerminationPoll(WatchedAgent agent, Runnable whenInstanceEnds, LeaveProcedure leave, Log log) {
         this.agent = agent;
         this.whenInstanceEnds = whenInstanceEnds;
-        this.isLeaving = isLeaving;
+        this.leave = leave;
         this.announcements = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
         this.instance = new Timed<>(AgentState.Instance.RUNNING, agent.clock().instant());
@@ -93,19 +91,11 @@ public final class TerminationPoll {
             return true;
         }
         Duration waited = Duration.between(instance.since(), agent.clock().instant());
+        List<AutopilotServer> servers = leave.observeServers(agent.client());
         boolean isLeader = agent.client().self() instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader();
         if (isLeader && LeavePolicy.leaderWaits(waited)) {
             return false;
         }
-        return !LeavePolicy.waitsForReplacement(servers(), waited);
-    }
-
-    /// Empty during a leave and without a leader, since Consul would hold the request, and then log an error.
-    private List<AutopilotServer> servers() {
-        if (isLeaving.getAsBoolean()
-                || !AgentObservation.of(agent.client().leader()).hasLeader()) {
-            return List.of();
-        }
-        return agent.client().autopilotHealth().toOptional().orElse(List.of());
+        return !LeavePolicy.waitsForReplacement(servers, waited);
     }
 }

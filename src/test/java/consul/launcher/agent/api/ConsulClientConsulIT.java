@@ -130,7 +130,18 @@ final class ConsulClientConsulIT {
         Eventually.until(
                 "a healthy server",
                 () -> got(server, ConsulClient::autopilotHealth)
-                        .equals(List.of(new AutopilotServer(self.nodeId(), "alive", true, true))));
+                        .equals(List.of(new AutopilotServer(
+                                self.nodeId(),
+                                self.nodeName(),
+                                "alive",
+                                true,
+                                true,
+                                true,
+                                got(server, ConsulClient::self)
+                                        .raft()
+                                        .orElseThrow()
+                                        .lastIndex()))));
+        assertEquals(List.of(self.nodeId()), got(server, ConsulClient::raftIds));
     }
 
     @Test

@@ -2,25 +2,16 @@ package consul.launcher.operator.hooks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.testkit.TestVoters;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// The tables have the own server first, in the letters of [TestVoters#of].
 final class HookPolicyTest {
-
-    /// The own server first. `+` is a healthy voter, `-` one that isn't, `o` a healthy server without a vote.
-    static List<AutopilotServer> servers(String text) {
-        String states = text.replace("'", "");
-        return Stream.iterate(0, i -> i < states.length(), i -> i + 1)
-                .map(i -> new AutopilotServer("" + i, "alive", states.charAt(i) != 'o', states.charAt(i) != '-'))
-                .toList();
-    }
 
     private static Decision<HookPolicy.Answer> decision(String operation, String reason) {
         if (operation.equals("NOTHING")) {
@@ -43,11 +34,14 @@ final class HookPolicyTest {
             -+++  | 3 | 0  | HEARTBEAT | this server isn't healthy yet
             ++    | 3 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't survive the loss of one
             ++    | 0 | 0  | HEARTBEAT | with 2 healthy voters of 2 the cluster can't survive the loss of one
-            ++-   | 3 | 0  | HEARTBEAT | with 2 healthy voters of 3 the cluster can't survive the loss of one
-            +++-  | 3 | 0  | HEARTBEAT | with 3 healthy voters of 4 the cluster can't survive the loss of one
-            +++-- | 5 | 59 | HEARTBEAT | with 3 healthy voters of 5 the cluster can't survive the loss of one
-            +++-- | 5 | 60 | NOTHING   | with 3 healthy voters of 5 the cluster can't survive the loss of one, after\
-             60 minutes
+            ++-   | 3 | 0  | HEARTBEAT | with 2 healthy voters of 3 the cluster can't survive the loss of one;\
+             i-2 isn't healthy
+            +++s  | 3 | 0  | HEARTBEAT | with 3 healthy voters of 4 the cluster can't survive the loss of one;\
+             i-3 stores none of the leader's writes
+            +++-- | 5 | 59 | HEARTBEAT | with 3 healthy voters of 5 the cluster can't survive the loss of one;\
+             i-3 isn't healthy; i-4 isn't healthy
+            +++-- | 5 | 60 | NOTHING   | with 3 healthy voters of 5 the cluster can't survive the loss of one;\
+             i-3 isn't healthy; i-4 isn't healthy, after 60 minutes
             +     | 1 | 0  | COMPLETE  | this server is a healthy voter of 1
             ++    | 2 | 0  | COMPLETE  | this server is a healthy voter of 2
             """)
@@ -55,7 +49,8 @@ final class HookPolicyTest {
             String servers, int expected, long minutes, String operation, String reason) {
         assertEquals(
                 decision(operation, reason),
-                HookPolicy.launching(servers(servers), "0", expected, Duration.ofMinutes(minutes)));
+                HookPolicy.launching(
+                        TestVoters.of(servers.replace("'", "")), "0", expected, Duration.ofMinutes(minutes)));
     }
 
     @ParameterizedTest

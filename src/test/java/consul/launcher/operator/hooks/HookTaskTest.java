@@ -13,6 +13,7 @@ import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TestVoters;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
@@ -48,7 +49,7 @@ final class HookTaskTest {
         makeVoter(true);
         agent.leader = "10.0.0.2:8300";
         ConsulClient client = agent.open();
-        HookTask task = new HookTask(hook, 3, client, this::send, () -> now);
+        HookTask task = new HookTask(hook, 3, client, TestVoters.progress(), this::send, () -> now);
         AgentProfile profile = AgentProfiles.of(AgentRole.SERVER, Set.of(duty), 3, agent.name, 0);
         DutyDriver driver = new DutyDriver(profile, task, new ConsulAgents(client, _ -> client), () -> now, log.log());
         driver.setInstance(instance);
@@ -91,6 +92,20 @@ final class HookTaskTest {
         assertEquals(List.of("HEARTBEAT in", "HEARTBEAT in", "COMPLETE in"), sent);
         assertEquals(1, log.count("launch hook in not completed yet: this server is no voter yet"));
         assertEquals(1, log.count("launch hook in completed: this server is a healthy voter of 3"));
+    }
+
+    @Test
+    void keepsALaunchOpenBesideAVoterThatStoresNothing() {
+        DutyDriver hooks = launch();
+        agent.lastIndexes.put("id-3", 99L);
+        poll(hooks, 2);
+        assertEquals(List.of("HEARTBEAT in"), sent);
+        log.assertHas("i-00000003 stores none of the leader's writes");
+
+        agent.lastIndexes.clear();
+        poll(hooks, 1);
+
+        assertEquals("COMPLETE in", sent.getLast());
     }
 
     /// A launcher that was started again on an instance in service, or before the group waits for the instance.

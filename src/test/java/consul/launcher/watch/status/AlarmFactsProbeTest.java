@@ -3,9 +3,11 @@ package consul.launcher.watch.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.StateClient;
+import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.data.LauncherFiles;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +49,8 @@ final class AlarmFactsProbeTest {
     private final FakeAgent agent = new FakeAgent("1", 1);
 
     private final Map<String, String> variables = new HashMap<>();
+    private final AtomicLong nanos = new AtomicLong();
+    private final VoterProgress progress = new VoterProgress(nanos::get, _ -> fail("a status line waits"));
 
     @TempDir
     private Path data;
@@ -84,6 +89,19 @@ final class AlarmFactsProbeTest {
                 .toList();
 
         assertEquals(waiting, probe().read().figures().get("waiting"));
+    }
+
+    @Test
+    void countsNoVoterWhoseLogHasStayedBehindSinceTheLastLine() {
+        agent.configuration = List.of(
+                agent.asVoter(),
+                new RaftServer("id-2", "10.0.0.2:8300", true),
+                new RaftServer("id-3", "10.0.0.3:8300", true));
+        agent.lastIndexes.put("id-3", 99L);
+        assertEquals(1, probe().read().figures().get("tolerance"));
+
+        nanos.set(Duration.ofMinutes(1).toNanos());
+        assertEquals(0, probe().read().figures().get("tolerance"));
     }
 
     @Test
@@ -223,6 +241,6 @@ final class AlarmFactsProbeTest {
                 Discovery.NONE,
                 /* hasKeyring= */ false,
                 Optional.empty());
-        return new AlarmFactsProbe(setup, agent.open(), new LauncherFiles(data), InstantSource.fixed(now));
+        return new AlarmFactsProbe(setup, agent.open(), progress, new LauncherFiles(data), InstantSource.fixed(now));
     }
 }

@@ -161,6 +161,7 @@ final class ClusterFindingsTest {
         return new ClusterStatus(
                 facts,
                 new ServerTable(servers, 3),
+                /* stalledVoters= */ List.of(),
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,

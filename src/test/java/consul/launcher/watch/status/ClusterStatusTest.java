@@ -115,6 +115,7 @@ final class ClusterStatusTest {
         return new ClusterStatus(
                 facts,
                 servers,
+                /* stalledVoters= */ List.of(),
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,

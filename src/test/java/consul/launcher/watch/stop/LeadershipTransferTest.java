@@ -80,6 +80,20 @@ final class LeadershipTransferTest {
     }
 
     @Test
+    void triesAVoterThatLacksEntriesLast() throws InterruptedException {
+        agent.lastIndexes.put("id-2", 99L);
+        agent.next.put(TRANSFER, reply(500, "connection refused"));
+
+        transfer(Eventually.PATIENCE);
+
+        assertEquals(
+                List.of("POST " + TRANSFER + "?id=id-3", "POST " + TRANSFER + "?id=id-2"),
+                agent.asked.stream()
+                        .filter(question -> question.contains("?id="))
+                        .toList());
+    }
+
+    @Test
     void givesUpWhereNoOtherServerTakesOver() throws InterruptedException {
         transfer(Duration.ofMillis(300));
 

@@ -3,22 +3,19 @@ package consul.launcher.watch.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.AutopilotServer;
+import consul.launcher.testkit.TestVoters;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// The tables have the own server first, in the letters of [TestVoters#of].
 class LeavePolicyTest {
 
-    /// The own server comes first. `+` is a healthy voter, `-` an unhealthy one, `o` a server without a vote.
     private static List<AutopilotServer> servers(String states) {
-        List<AutopilotServer> servers = new ArrayList<>();
-        for (int i = 0; i < states.length(); i++) {
-            char state = states.charAt(i);
-            servers.add(new AutopilotServer(Integer.toString(i), "alive", state != 'o', state != '-'));
-        }
-        return servers;
+        return states.chars()
+                .mapToObj(state -> new AutopilotServer("", "", "alive", false, state != 'o', true, 0))
+                .toList();
     }
 
     @ParameterizedTest
@@ -32,11 +29,15 @@ class LeavePolicyTest {
         "-++, true",
         "++++-, true",
         "+++--, false",
+        "++s, false",
+        "s++, true",
+        "++++s, true",
+        "+++ss, false",
         "o+++, true",
         "'', false"
     })
     void leavesOnlyWhereTheOthersKeepAQuorum(String servers, boolean leaves) {
-        assertEquals(leaves, LeavePolicy.decide(servers(servers), "0").leaves());
+        assertEquals(leaves, LeavePolicy.decide(TestVoters.of(servers), "0").leaves());
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TestVoters;
 import consul.launcher.watch.context.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class LeaveProcedureTest {
     private static final String LEAVE = "/v1/agent/leave";
     private static final String TRANSFER = "/v1/operator/raft/transfer-leader";
     private static final String REMOVE = "/v1/operator/raft/peer?id=id-1";
+    private static final String PEERS = "/v1/status/peers";
     private static final String HEALTH = "/v1/operator/autopilot/health";
 
     @AutoClose
@@ -69,7 +71,12 @@ final class LeaveProcedureTest {
 
     private LeaveProcedure procedure(LeaveMode mode) {
         return new LeaveProcedure(
-                mode, Duration.ofMinutes(1), _ -> {}, (_, work) -> Thread.startVirtualThread(work), log.log());
+                mode,
+                Duration.ofMinutes(1),
+                TestVoters.progress(),
+                _ -> {},
+                (_, work) -> Thread.startVirtualThread(work),
+                log.log());
     }
 
     private LeaveProcedure leave(LeaveMode mode) throws InterruptedException {
@@ -174,7 +181,8 @@ final class LeaveProcedureTest {
     @Test
     void getsItsSignalWhereNoLeaderRemovesItInTime() throws InterruptedException {
         agent.onAsked = _ -> agent.next.put(REMOVE, reply(500, "No cluster leader"));
-        var procedure = new LeaveProcedure(LeaveMode.ALWAYS, Duration.ofSeconds(1), _ -> {}, Threads.DAEMON, log.log());
+        var procedure = new LeaveProcedure(
+                LeaveMode.ALWAYS, Duration.ofSeconds(1), TestVoters.progress(), _ -> {}, Threads.DAEMON, log.log());
 
         procedure.runInsteadOfSignal(agent.open(), () -> false, ways::add);
 
@@ -197,8 +205,8 @@ final class LeaveProcedureTest {
     void getsItsSignalAtOnceAsTheOnlyVoter() throws InterruptedException {
         agent.configuration = List.of(agent.asVoter());
         List<Duration> pauses = new ArrayList<>();
-        var procedure =
-                new LeaveProcedure(LeaveMode.ALWAYS, Duration.ofMinutes(1), pauses::add, Threads.DAEMON, log.log());
+        var procedure = new LeaveProcedure(
+                LeaveMode.ALWAYS, Duration.ofMinutes(1), TestVoters.progress(), pauses::add, Threads.DAEMON, log.log());
 
         procedure.runInsteadOfSignal(agent.open(), () -> false, ways::add);
 
@@ -238,12 +246,8 @@ final class LeaveProcedureTest {
 
     @Test
     void doesNotCountOnVotersThatOnlyAutopilotStillLists() throws InterruptedException {
+        agent.next.put(HEALTH, reply(200, agent.health()));
         agent.configuration = List.of(agent.asVoter());
-        agent.onAsked = question -> {
-            if (question.equals(HEALTH)) {
-                agent.configuration = all;
-            }
-        };
 
         leave(LeaveMode.AUTO);
 
@@ -281,6 +285,81 @@ final class LeaveProcedureTest {
         leave(LeaveMode.AUTO);
         log.assertHas("there is no leader to take this server out");
         assertEquals(List.of(Way.SIGNAL, Way.SIGNAL), ways);
+    }
+
+    @Test
+    void waitsForAVoterThatStoresNothingAndLeavesOnceItDoes() throws InterruptedException {
+        agent.lastIndexes.put("id-3", 99L);
+
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        assertEquals(List.of(), changes());
+        log.assertHas("which is no quorum; i-00000003 stores none of the leader's writes");
+
+        agent.lastIndexes.clear();
+        procedure.run(agent.open(), () -> false, ways::add);
+        assertEquals(List.of(Way.SIGNAL, Way.LEAVE), ways);
+    }
+
+    @Test
+    void staysAtItsStopBesideAVoterThatIsKnownToStoreNothing() throws InterruptedException {
+        agent.lastIndexes.put("id-3", 99L);
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+
+        procedure.stopRequested();
+        procedure.run(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of(Way.SIGNAL, Way.SIGNAL), ways);
+    }
+
+    @Test
+    void spendsNoTimeOfItsStopOnAVoterThatTrails() throws InterruptedException {
+        agent.lastIndexes.put("id-3", 99L);
+        LeaveProcedure procedure = procedure(LeaveMode.AUTO);
+
+        procedure.stopRequested();
+        procedure.run(agent.open(), () -> false, ways::add);
+
+        assertEquals(List.of(Way.LEAVE), ways);
+        assertEquals(1, agent.asked(HEALTH));
+    }
+
+    @Test
+    void countsAFailedVoterThatItsOwnOutdatedConfigurationLacks() throws InterruptedException {
+        agent.unhealthy.add("id-3");
+        agent.onAsked = question -> agent.configuration = question.equals("/v1/agent/self") ? all.subList(0, 2) : all;
+
+        leave(LeaveMode.AUTO);
+
+        assertEquals(List.of(), changes());
+    }
+
+    @Test
+    void takesNoConfirmationFromAFollowerWhileAnotherServerStillListsIt() throws InterruptedException {
+        agent.next.put(REMOVE, reply(403, "Permission denied"));
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        agent.leader = "";
+        agent.next.put(PEERS, reply(200, "[\"127.0.0.1:8302\", \"127.0.0.1:8303\"]"));
+
+        assertFalse(procedure.hasLeft());
+    }
+
+    @Test
+    void takesTheLeadersConfirmationWhileAFollowerStillListsIt() throws InterruptedException {
+        agent.next.put(REMOVE, reply(403, "Permission denied"));
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        agent.next.put(PEERS, reply(200, "[\"127.0.0.1:8302\", \"127.0.0.1:8303\"]"));
+
+        assertTrue(procedure.hasLeft());
+    }
+
+    @Test
+    void isRemovedIfOnlyItsOwnOutdatedConfigurationListsIt() throws InterruptedException {
+        agent.onAsked = _ -> agent.next.put(REMOVE, reply(500, "id \"id-1\" was not found in the Raft configuration"));
+
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        agent.down = true;
+
+        assertTrue(procedure.hasLeft());
     }
 
     static Stream<MockResponse> turnedAway() {
