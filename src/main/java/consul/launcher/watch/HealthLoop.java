@@ -11,6 +11,7 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
+import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.health.Timed;
 import consul.launcher.watch.protection.Protections;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /// Keeps the [HealthFile] of a supervised agent up to date, and restarts a client that hangs. Runs on its own thread,
 /// because it waits a long time for agents that don't answer, and the [PollLoop] must continue meanwhile. The
-/// [CatalogPoll] runs here for the same reason: an agent lists no services while its sync waits for a leader.
+/// [CatalogPoll] and the [StallPoll] run here for the same reason: their requests can wait for a leader.
 final class HealthLoop {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -37,6 +38,7 @@ final class HealthLoop {
     private final BooleanSupplier isEnding;
     private final OutageEvidence outage;
     private final ConditionProbe probe;
+    private final StallPoll stall;
     private final Log log;
     private final Log failures;
 
@@ -52,6 +54,8 @@ final class HealthLoop {
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
                 agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
+        var stallProbe = new StallProbe(agent.client(), agent.files().data());
+        this.stall = new StallPoll(stallProbe, agent.clock().instant(), log);
         this.log = log;
         this.failures = log.withoutRepetitions();
         this.health = HealthCheck.starting(agent.clock().instant());
@@ -74,6 +78,9 @@ final class HealthLoop {
             while (!stopped) {
                 healthFile.ifPresent(file -> attempt(file, readiness));
                 catalog.ifPresent(poll -> compareCatalog(poll, readiness));
+                if (agent.profile().isServer()) {
+                    lookForStall(readiness);
+                }
                 Thread.sleep(health.admitted() || healthFile.isEmpty() ? INTERVAL : SHORT_INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -88,13 +95,20 @@ final class HealthLoop {
                 () -> catalog.poll(syncs, agent.clock().instant()));
     }
 
+    private void lookForStall(ReadinessPoll readiness) {
+        boolean hasLeader = readiness.latest().hasLeader() && !isEnding.getAsBoolean();
+        failures.guard(
+                "comparing the raft log with the leader's",
+                () -> stall.poll(hasLeader, agent.clock().instant()));
+    }
+
     private void attempt(HealthFile file, ReadinessPoll readiness) {
         try {
             AgentCondition condition = probe.find(readiness.latest(), health);
             Instant now = agent.clock().instant();
             health = health.after(condition, now);
             outage.record(health);
-            if (condition == AgentCondition.CUT_OFF) {
+            if (condition == AgentCondition.CUT_OFF || health.isLockedOutBeforeFirstPass(now)) {
                 failures.warn(health.problem());
             }
             warnIfLost(now);

@@ -27,10 +27,21 @@ import java.util.zip.GZIPInputStream;
 public record SnapshotParts(DataFiles files, Instant since) {
 
     /// Raft names a snapshot by its term, its index, and the milliseconds since the epoch.
-    private static final Pattern NAME = Pattern.compile("\\d+-\\d+-(\\d{1,18})(\\.tmp)?");
+    private static final Pattern NAME = Pattern.compile("\\d+-(?<index>\\d{1,18})-(?<millis>\\d{1,18})(\\.tmp)?");
 
     /// An archive begins with a tar header of 512 bytes and `meta.json`, which names the snapshot in its second field.
     private static final int ARCHIVE_HEAD = 640;
+
+    /// The highest index among a server's raft snapshots, finished or not; 0 without one. It lies beyond the server's
+    /// log while a snapshot from the leader is received or loaded.
+    public static long highestIndex(Path data) {
+        return ConsulFiles.entries(data.resolve("raft/snapshots")).stream()
+                .map(snapshot -> NAME.matcher(snapshot.getFileName().toString()))
+                .filter(Matcher::matches)
+                .mapToLong(name -> Long.parseLong(name.group("index")))
+                .max()
+                .orElse(0);
+    }
 
     /// How much raft has written of the snapshots that it hasn't finished.
     public long unfinishedBytes() {
@@ -102,7 +113,7 @@ public record SnapshotParts(DataFiles files, Instant since) {
 
     private boolean isRecent(String name) {
         Matcher parts = NAME.matcher(name);
-        return parts.matches() && Long.parseLong(parts.group(1)) >= since.toEpochMilli();
+        return parts.matches() && Long.parseLong(parts.group("millis")) >= since.toEpochMilli();
     }
 
     /// An empty string if the file can't be read, or isn't compressed.

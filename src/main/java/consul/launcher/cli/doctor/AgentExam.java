@@ -13,6 +13,7 @@ import consul.launcher.common.log.Docs;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.time.SteadyClock;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
@@ -23,6 +24,7 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
+import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.ForeignServers;
 import java.nio.file.Path;
@@ -118,6 +120,11 @@ public record AgentExam(
             return;
         }
         report.ok("leader", leader);
+        List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
+        if (role == AgentRole.SERVER) {
+            var probe = new StallProbe(agent, dataDirectory(arguments));
+            new StallExam(probe, SteadyClock.start(), Thread::sleep, report).run();
+        }
         servers.checkCount(clusterSize());
         Supplier<ApiAnswer<Observation>> recoveryBlockers = () ->
                 new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(() -> tagged);
@@ -127,13 +134,16 @@ public record AgentExam(
             checkServices(agent, agents.getFirst());
             checkDnsCache(agent, ExplicitSettings.of(agents.getFirst()));
         }
-        checkCatalog(agent, agents.size() == 1 ? agents.getFirst() : List.of());
+        checkCatalog(agent, arguments);
+    }
+
+    private Path dataDirectory(List<String> arguments) {
+        return ExplicitSettings.dataDirectory(arguments)
+                .orElse(settings.container().dataDirectory().value());
     }
 
     private void checkCatalog(ConsulClient agent, List<String> arguments) {
-        Path data = ExplicitSettings.dataDirectory(arguments)
-                .orElse(settings.container().dataDirectory().value());
-        var probe = new CatalogProbe(agent, ExpectedNode.of(ExplicitSettings.of(arguments), data));
+        var probe = new CatalogProbe(agent, ExpectedNode.of(ExplicitSettings.of(arguments), dataDirectory(arguments)));
         catalog.run(probe::observe);
     }
 

@@ -5,8 +5,9 @@ public enum AgentCondition {
     /// A client is ready. A server is ready, and has been seen to vote.
     WORKING("the agent works"),
 
-    /// This happens with a full or stalled disk, and while a new server receives the cluster's data.
-    LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, check its disk"),
+    /// This happens with a full or slow disk, with a sealed log store, and while a new server receives the cluster's
+    /// data.
+    LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, see 'consul-launcher doctor'"),
 
     /// The server's state is a mix of two clusters. Neither a restart nor the leader repairs that.
     LOG_DIVERGED("this server's raft log is another cluster's: see its log"),

@@ -49,6 +49,11 @@ public record HealthCheck(boolean admitted, Timed<AgentCondition> condition) {
         return admitted && condition.state() == AgentCondition.HUNG && needsRestart(now);
     }
 
+    /// Whether the agent has been locked out for a while, in a container whose check has never passed.
+    public boolean isLockedOutBeforeFirstPass(Instant now) {
+        return !admitted && condition.state() == AgentCondition.LOCKED_OUT && needsRestart(now);
+    }
+
     private boolean needsRestart(Instant now) {
         return switch (condition.state()) {
             case LOCKED_OUT, SERVERS_REPLACED, CLIENT_CLOSED, HUNG -> condition.hasLasted(CONFIRMATION, now);

@@ -1,0 +1,41 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.common.time.Sleeper;
+import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.StallProbe.Progress;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/// Checks that a server stores the leader's writes. A log that is behind is watched until it grows, or has stalled.
+record StallExam(StallProbe probe, InstantSource clock, Sleeper sleeper, DoctorReport report) {
+
+    private static final String TOPIC = "raft";
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    void run() {
+        ApiAnswer<Progress> answer = watch();
+        if (!(answer instanceof ApiAnswer.Ok(Progress progress))) {
+            report.skipped(TOPIC, "not known: " + answer.describe());
+            return;
+        }
+        switch (progress) {
+            case STORING -> report.ok(TOPIC, "this server stores the leader's writes");
+            case RECEIVING, BEHIND -> report.skipped(TOPIC, "not checked until this server has its data and its vote");
+            case STALLED -> report.problem(TOPIC, StallProbe.problem());
+        }
+    }
+
+    private ApiAnswer<Progress> watch() {
+        ApiAnswer<Progress> answer = probe.observe(clock.instant());
+        try {
+            while (answer instanceof ApiAnswer.Ok(Progress progress) && progress == Progress.BEHIND) {
+                sleeper.sleep(PAUSE);
+                answer = probe.observe(clock.instant());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return answer;
+    }
+}

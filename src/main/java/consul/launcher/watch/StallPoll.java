@@ -1,0 +1,61 @@
+package consul.launcher.watch;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.common.log.Log;
+import consul.launcher.common.time.PollBackoff;
+import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.StallProbe.Progress;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Warns once if a supervised server has stalled, and says when it stores entries again. It restarts nothing, since
+/// Consul may not start on a disk that is still full.
+final class StallPoll {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final int POLLS_PER_MINUTE = 3;
+    private static final String TOPIC = "stall";
+
+    private final StallProbe probe;
+    private final Log log;
+
+    /// Consul logs each denied request as an error.
+    private final PollBackoff denials = new PollBackoff(5 * POLLS_PER_MINUTE, 60 * POLLS_PER_MINUTE);
+
+    private Instant due;
+
+    StallPoll(StallProbe probe, Instant start, Log log) {
+        this.probe = probe;
+        this.due = start.plus(INTERVAL);
+        this.log = log;
+    }
+
+    void poll(boolean hasLeader, Instant now) {
+        if (!hasLeader) {
+            probe.reset();
+            due = now.plus(INTERVAL);
+        }
+        if (now.isBefore(due)) {
+            return;
+        }
+        due = now.plus(INTERVAL);
+        if (denials.skipsPoll()) {
+            return;
+        }
+        ApiAnswer<Progress> answer = probe.observe(now);
+        if (answer instanceof ApiAnswer.Ok(Progress progress)) {
+            denials.reset();
+            report(progress);
+        } else if (answer instanceof ApiAnswer.Denied) {
+            denials.failed();
+        }
+    }
+
+    private void report(Progress progress) {
+        switch (progress) {
+            case STALLED -> log.warnOnce(TOPIC, TOPIC, StallProbe.problem().line());
+            case STORING -> log.fixed(TOPIC, "this server stores the leader's writes again");
+            case RECEIVING, BEHIND -> {}
+        }
+    }
+}

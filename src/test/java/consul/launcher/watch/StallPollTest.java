@@ -1,0 +1,120 @@
+package consul.launcher.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import consul.launcher.agent.api.RaftServer;
+import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.RecordedLog;
+import consul.launcher.watch.health.StallProbe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A follower at index 100, whose leader is at 200.
+final class StallPollTest {
+
+    private static final String WARNING = "stores none of the leader's writes: free its disk if it is full";
+    private static final RaftServer LEADER = new RaftServer("id-2", "10.0.0.2:8300", true);
+
+    @AutoClose
+    private final FakeAgent agent = new FakeAgent("1", 1);
+
+    @TempDir
+    private Path data;
+
+    private final RecordedLog log = new RecordedLog();
+    private Instant now = Instant.EPOCH;
+    private StallPoll stall;
+
+    @BeforeEach
+    void follow() {
+        agent.leader = LEADER.address();
+        agent.configuration = List.of(agent.asVoter(), LEADER);
+        agent.lastIndexes.put(LEADER.id(), 200L);
+        stall = new StallPoll(new StallProbe(agent.open(), data), now, log.log());
+    }
+
+    private void pollFor(int seconds) {
+        for (int i = 0; i < seconds / 5; i++) {
+            now = now.plusSeconds(5);
+            stall.poll(!agent.leader.isEmpty(), now);
+        }
+    }
+
+    @Test
+    void warnsOnceAndSaysWhenItIsOver() {
+        pollFor(180);
+        assertEquals(1, log.count(WARNING));
+
+        agent.index = 200;
+        pollFor(180);
+        assertEquals(1, log.count("this server stores the leader's writes again"));
+    }
+
+    @Test
+    void saysNothingOfALogThatTrailsAndGrows() {
+        for (int index = 101; index < 110; index++) {
+            agent.index = index;
+            pollFor(20);
+        }
+
+        assertEquals("", log.toString());
+    }
+
+    @Test
+    void saysNothingIfOnlyAutopilotsFiguresOfItAreOld() {
+        agent.index = 200;
+        agent.lastIndexes.put(agent.id, 100L);
+
+        pollFor(180);
+
+        assertEquals("", log.toString());
+    }
+
+    @Test
+    void saysNothingOfANewServer() {
+        agent.configuration = List.of(LEADER);
+
+        pollFor(180);
+
+        assertEquals("", log.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2-190-1798222185000.tmp, 0", "2-190-1798222185000, 0", "2-100-1798222185000.tmp, 1"})
+    void saysNothingWhileAVoterReceivesOrLoadsTheLeadersSnapshot(String snapshot, int warnings) throws IOException {
+        Files.createDirectories(data.resolve("raft/snapshots").resolve(snapshot));
+
+        pollFor(180);
+
+        assertEquals(warnings, log.count(WARNING));
+    }
+
+    @Test
+    void countsNoTimeWithoutALeader() {
+        pollFor(20);
+        agent.leader = "";
+        pollFor(180);
+        agent.leader = LEADER.address();
+        pollFor(20);
+
+        assertEquals("", log.toString());
+    }
+
+    @Test
+    void repeatsADeniedRequestLessAndLessOften() {
+        agent.denied.add("/v1/operator");
+
+        pollFor(3600);
+
+        assertEquals(6, agent.asked("/v1/operator"));
+    }
+}
