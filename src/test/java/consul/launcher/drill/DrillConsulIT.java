@@ -52,7 +52,17 @@ final class DrillConsulIT {
     @ParameterizedTest
     @EnumSource(
             value = Scenario.class,
-            names = {"FIVE", "STOPPED", "PARTITION", "EMPTIED", "IPV6", "RESTORED", "TORN_SNAPSHOT"})
+            names = {
+                "FIVE",
+                "STOPPED",
+                "PARTITION",
+                "STALLED",
+                "STALLED_DISK",
+                "EMPTIED",
+                "IPV6",
+                "RESTORED",
+                "TORN_SNAPSHOT"
+            })
     void comesOutAsTheDecisionTableSays(Scenario scenario) {
         String result = Main.play(Run.quick(scenario), LAUNCHER, RealConsul.find(), directory, System.out);
 

@@ -21,6 +21,7 @@ import consul.launcher.drill.scenario.PartitionDrill;
 import consul.launcher.drill.scenario.RollingRestart;
 import consul.launcher.drill.scenario.SecondaryDrill;
 import consul.launcher.drill.scenario.SnapshotDrill;
+import consul.launcher.drill.scenario.StalledVoterDrill;
 import consul.launcher.drill.scenario.UntidyDrill;
 import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
@@ -72,6 +73,7 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
             case LATE, FULL_DISK, HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, LAST_COPY ->
                 new UntidyDrill(stage).play(scenario);
             case PARTITION, GOSSIP_ONLY, CUT_THEN_LOSS -> new PartitionDrill(stage).play(scenario);
+            case STALLED, STALLED_SECURE, STALLED_DISK, STALLED_FIVE -> new StalledVoterDrill(stage).play(scenario);
             case LARGE_VALUE -> new LargeValueDrill(stage).play();
             case IPV6 -> new Ipv6Drill(stage).play();
             case ROLLING_RESTART -> new RollingRestart(stage).play();

@@ -28,6 +28,9 @@ public final class LocalAgent {
     /// How the launcher's warning and the problem of `doctor` begin.
     public static final String CATALOG_WARNING = "the catalog doesn't match this agent";
 
+    /// How the launcher's line begins when it has decided that a server leaves.
+    public static final String LEAVE_DECISION = "launcher: leaving the cluster: ";
+
     private static final int ASK_MILLIS = 20_000;
 
     private static final int TAIL_LINES = 15;

@@ -33,6 +33,15 @@ final class HistoryPlanTest {
     }
 
     @Test
+    void tenSeedsInARowRetireAServerWithoutAWriterAtLeastTwice() {
+        long count = plans(10).stream()
+                .filter(plan -> !plan.hasWriter() && eventsOf(plan).contains(ServerFault.RETIRE))
+                .count();
+
+        assertTrue(count >= 2, count + " such histories");
+    }
+
+    @Test
     void everyHistoryStrikesAClient() {
         for (HistoryPlan plan : plans(1000)) {
             assertTrue(eventsOf(plan).stream().anyMatch(ClientFault.class::isInstance), plan::toString);
@@ -41,7 +50,7 @@ final class HistoryPlanTest {
 
     @Test
     void singleFaultsNeverTerminateAllOfTheFirstServers() {
-        Set<Event> fatal = Set.of(ServerFault.TERMINATE, ServerFault.HANG);
+        Set<Event> fatal = Set.of(ServerFault.TERMINATE, ServerFault.RETIRE, ServerFault.HANG);
         for (HistoryPlan plan : plans(1000)) {
             long places = plan.steps().stream()
                     .filter(step -> fatal.contains(step.event()))

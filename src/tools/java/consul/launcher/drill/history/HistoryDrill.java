@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A random history of a secure cluster under ECS. The faults of a [HistoryPlan] strike three servers and two clients,
-/// while applications write and look names up. Then the faults end, and a person does what the launchers advise.
-/// [ClientWatch] judges the clients' answers, and [LossOracle] the data.
+/// while applications look names up, and mostly write too. Then the faults end, and a person does what the launchers
+/// advise. [Retirements] judges the leaves, [ClientWatch] the clients' answers, and [LossOracle] the data.
 public final class HistoryDrill {
 
     private static final Duration LIMIT_OF_LOSS = Duration.ofMinutes(5);
@@ -37,7 +37,7 @@ public final class HistoryDrill {
     private static final int LOOKS = 6;
 
     /// Between two writes of a thread, and two polls: many histories share the processors.
-    private static final Duration PACE = Duration.ofMillis(500);
+    static final Duration PACE = Duration.ofMillis(500);
 
     /// The second wording is that of releases up to 0.5.0.
     private static final Pattern WAITS_FOR_PERSON =
@@ -74,6 +74,7 @@ public final class HistoryDrill {
     public void play() {
         stage.report().figure("seed", stage.seed());
         stage.report().figure("restores", plan.restoreMode());
+        stage.report().figure("writer", plan.hasWriter() ? "yes" : "no");
         stage.report().figure("steps", plan);
         stage.report().note("seed " + stage.seed() + ", restores on " + plan.restoreMode() + ": " + plan);
         configure();
@@ -101,11 +102,18 @@ public final class HistoryDrill {
     private void form() {
         stage.writes().pace(PACE);
         stage.form(HistoryPlan.SERVERS);
+        stage.until(
+                "every launcher to know its servers",
+                () -> stage.servers().stream().allMatch(stage::isPreparedForRecovery));
         stage.servers().forEach(servers::adopt);
         for (int i = 0; i < HistoryPlan.CLIENTS; i++) {
             clientAgents.add(clients.adopt(stage.instances().launchSecureClientByTag()));
         }
-        stage.writes().sendThrough(clientAgents);
+        writeAsPlanned();
+    }
+
+    private void writeAsPlanned() {
+        stage.writes().sendThrough(plan.hasWriter() ? clientAgents : List.of());
     }
 
     private void playOnFormedCluster() {
@@ -121,6 +129,7 @@ public final class HistoryDrill {
             plan.steps().forEach(step -> take(step, faults));
             faults.end();
             mend(faults);
+            stage.writes().sendThrough(clientAgents);
             clients.haltDeployment();
             check(watch::judge);
             check(() -> Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again"));
@@ -151,7 +160,7 @@ public final class HistoryDrill {
             case TotalLoss phase -> enter(phase, faults);
         }
         if (step.pause().isPositive()) {
-            stage.faults().letPass(step.pause());
+            faults.letPass(step.pause());
         }
     }
 
@@ -173,14 +182,14 @@ public final class HistoryDrill {
             case RESTORE -> {
                 faults.end();
                 restore.complete();
-                stage.writes().sendThrough(clientAgents);
+                writeAsPlanned();
             }
         }
     }
 
     private void mend(HistoryFaults hands) {
         for (int look = 0; look < LOOKS; look++) {
-            if (becomesOneCluster()) {
+            if (becomesOneCluster(hands)) {
                 stage.report().note("one cluster of 3 ready voters");
                 return;
             }
@@ -189,13 +198,14 @@ public final class HistoryDrill {
         throw new AssertionError("no cluster of 3 ready voters, long after the last fault");
     }
 
-    private boolean becomesOneCluster() {
+    private boolean becomesOneCluster(HistoryFaults hands) {
         Instant end = Instant.now().plus(LOOK_INTERVAL);
-        while (!isOneCluster()) {
+        while (hands.isRetiring() || !isOneCluster()) {
             if (Instant.now().isAfter(end)) {
                 return false;
             }
             LockSupport.parkNanos(PACE.toNanos());
+            hands.continueRetirements();
         }
         return true;
     }

@@ -8,10 +8,14 @@ import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.InstanceNetwork.Cut;
 import consul.launcher.testkit.InstanceNetwork.Traffic;
 import consul.launcher.testkit.LocalAgent;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// Carries out the faults of a [HistoryPlan]. The servers' group has three places, and fills each again whose instance
@@ -20,10 +24,15 @@ final class HistoryFaults {
 
     private static final int HANG_SECONDS = 40;
 
+    /// The time between a fault and a retirement. A launcher sees a stalled voter only after the leader's next entry,
+    /// and a cluster without application writes makes one within this time.
+    private static final Duration BLIND_TIME = Duration.ofSeconds(20);
+
     private final Stage stage;
     private final EcsService servers;
     private final EcsService clients;
     private final InstanceNetwork network;
+    private final Retirements retirements;
     private final List<LocalAgent.Spec> places;
     private final List<LocalAgent> clientAgents;
     private final Set<LocalAgent.Spec> stopped = new LinkedHashSet<>();
@@ -37,6 +46,8 @@ final class HistoryFaults {
         this.network = stage.faults().network();
         this.places =
                 new ArrayList<>(stage.servers().stream().map(LocalAgent::spec).toList());
+        this.retirements = new Retirements(stage);
+        Collections.swap(places, 0, places.indexOf(stage.instances().leader().spec()));
     }
 
     void strike(ServerFault fault, int place) {
@@ -44,6 +55,7 @@ final class HistoryFaults {
         String address = server.spec().address();
         switch (fault) {
             case TERMINATE -> replace(place, () -> stage.faults().lose(current(server), "terminate"));
+            case RETIRE -> retire(place);
             case HANG -> replace(place, () -> stage.faults().terminateSlowly(current(server), HANG_SECONDS));
             case STOP -> stop(server.spec());
             case CUT_OFF -> lasting(stage.faults().cutOff(server));
@@ -59,6 +71,37 @@ final class HistoryFaults {
             case DEPLOY -> servers.beginDeployment();
             case END -> end();
         }
+        if (fault != ServerFault.RETIRE) {
+            retirements.testQuorum();
+        }
+    }
+
+    private void retire(int place) {
+        letPass(BLIND_TIME);
+        retirements.begin(stage.cluster().agent(places.get(place).id()));
+    }
+
+    /// A time without a new fault, in which the retirements go on.
+    void letPass(Duration time) {
+        stage.report().note("no new fault for " + time.toSeconds() + " s");
+        Instant end = Instant.now().plus(time);
+        while (Instant.now().isBefore(end)) {
+            LockSupport.parkNanos(HistoryDrill.PACE.toNanos());
+            continueRetirements();
+        }
+    }
+
+    /// Checks each new leave, and replaces the instances whose termination hook has ended.
+    void continueRetirements() {
+        if (!isRetiring()) {
+            return;
+        }
+        retirements.checkLeaves();
+        retirements.released().forEach(instance -> terminate(instance.id()));
+    }
+
+    boolean isRetiring() {
+        return !retirements.areOver();
     }
 
     void strike(ClientFault fault, int place) {
@@ -96,6 +139,7 @@ final class HistoryFaults {
     void terminate(String id) {
         LocalAgent server = stage.cluster().agent(id);
         replace(places.indexOf(server.spec()), () -> stage.faults().lose(current(server), "terminate"));
+        retirements.testQuorum();
     }
 
     void end() {
@@ -121,6 +165,7 @@ final class HistoryFaults {
 
     /// Makes sure that nothing starts a task on this instance again.
     private void release(LocalAgent.Spec instance) {
+        retirements.forget(instance);
         if (!stopped.remove(instance)) {
             servers.forget(instance);
         }

@@ -15,14 +15,15 @@ import java.util.stream.Collectors;
 ///
 /// @param restoreMode the servers' `CONSUL_SNAPSHOT_RESTORE`
 /// @param gap the time between two tasks on an instance
-record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
+/// @param hasWriter whether an application writes during the faults. Its writes show autopilot a stalled voter
+record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Step> steps) {
 
     static final int SERVERS = 3;
     static final int CLIENTS = 2;
 
     /// A step of a history, and the pause after it.
     ///
-    /// @param place which server or client, from 0. Some events don't use it
+    /// @param place which server or client, from 0. The first leader has place 0. Some events don't use it
     record Step(Event event, int place, Duration pause) {
 
         @Override
@@ -43,6 +44,8 @@ record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
     /// A fault of one server, or of what all servers depend on.
     enum ServerFault implements Event {
         TERMINATE,
+        /// The group terminates the instance once its termination hook has ended.
+        RETIRE,
         /// The instance is frozen, and EC2 says `terminated` only later.
         HANG,
         STOP,
@@ -121,13 +124,19 @@ record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
         /// Seconds in which a client's next task can start, and give up its first search for servers.
         private static final List<Integer> PAUSES_FOR_A_START = List.of(15, 20, 25);
 
-        private static final Set<ServerFault> FATAL = Set.of(ServerFault.TERMINATE, ServerFault.HANG);
+        private static final Set<ServerFault> FATAL =
+                Set.of(ServerFault.TERMINATE, ServerFault.RETIRE, ServerFault.HANG);
+
+        /// Seconds in which even a leader decides whether it leaves.
+        private static final List<Integer> PAUSES_FOR_A_LEAVE = List.of(30, 45);
 
         private final Random random;
         private final List<Step> steps = new ArrayList<>();
 
         /// The places whose first server has been terminated.
         private final Set<Integer> replaced = new HashSet<>();
+
+        private boolean hasWriter;
 
         Author(Random random) {
             this.random = random;
@@ -138,9 +147,11 @@ record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
             String restoreMode = seed % 2 == 0 ? "auto" : "advise";
             // The range of EcsService.Pace.FAST.
             Duration gap = Duration.ofSeconds(random.nextInt(15, 25));
-            List<Runnable> plots = List.of(this::mix, this::loseAll, this::loseMajority, this::loseAll, this::mix);
+            hasWriter = random.nextInt(3) > 0;
+            List<Runnable> plots =
+                    List.of(this::mix, this::loseAll, this::loseMajority, this::loseAll, this::retireBesideStall);
             plots.get(Math.floorMod(seed, plots.size())).run();
-            return new HistoryPlan(restoreMode, gap, steps);
+            return new HistoryPlan(restoreMode, gap, hasWriter, steps);
         }
 
         private void mix() {
@@ -148,6 +159,15 @@ record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
             strikes.addAll(Collections.nCopies(2, this::strikeClient));
             Collections.shuffle(strikes, random);
             strikes.forEach(Runnable::run);
+        }
+
+        private void retireBesideStall() {
+            hasWriter = false;
+            int follower = random.nextInt(1, SERVERS);
+            addServerFault(pick(List.of(ServerFault.CUT_RPC_AND_API, ServerFault.FULL_DISK)), follower);
+            addServerFault(ServerFault.RETIRE, (follower + random.nextInt(1, SERVERS)) % SERVERS);
+            strikeClient();
+            strikeServer();
         }
 
         private void loseMajority() {
@@ -185,7 +205,7 @@ record HistoryPlan(String restoreMode, Duration gap, List<Step> steps) {
             if (FATAL.contains(fault)) {
                 replaced.add(place);
             }
-            add(fault, place, PAUSES);
+            add(fault, place, fault == ServerFault.RETIRE ? PAUSES_FOR_A_LEAVE : PAUSES);
         }
 
         private void strikeClient() {

@@ -3,11 +3,14 @@ package consul.launcher.drill.stage;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Waits for a state of a scenario's cluster, and puts it into the timeline.
 public final class ClusterWaits {
+
+    private static final int WRITE_MILLIS = 2000;
 
     private final DrillInstances instances;
     private final DrillReport report;
@@ -45,6 +48,21 @@ public final class ClusterWaits {
         LocalCluster.until(
                 "all servers to be healthy",
                 () -> server.get("/v1/operator/autopilot/health").isPresent());
+    }
+
+    /// Whether a single write through any server is committed within this time.
+    public boolean commitsWithin(Duration limit) {
+        try {
+            Eventually.until(
+                    "a write", limit, () -> instances.servers().stream().anyMatch(ClusterWaits::commits));
+            return true;
+        } catch (AssertionError e) {
+            return false;
+        }
+    }
+
+    private static boolean commits(LocalAgent server) {
+        return server.put("/v1/kv/quorum", "works", WRITE_MILLIS) == 200;
     }
 
     /// Waits until each server has the leader's raft configuration and keys in its own state. Writes must have ended.

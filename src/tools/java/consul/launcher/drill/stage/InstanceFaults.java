@@ -40,6 +40,11 @@ public final class InstanceFaults {
     /// The autoscaling group begins to terminate an instance. Nobody is sent to it any more, as by a load balancer.
     public void announceTermination(LocalAgent agent) {
         instances.withdraw(agent);
+        openTerminationHook(agent);
+    }
+
+    /// As above, for a server that still gets requests.
+    public void openTerminationHook(LocalAgent agent) {
         cluster.ec2().command("notice", "kind=autoscaling,id=" + agent.spec().id());
         report.note("about to terminate " + agent);
     }

@@ -22,6 +22,10 @@ public enum Scenario {
     PARTITION("3 servers, 2 cut off, EC2 says running: nothing is done, and they come back"),
     GOSSIP_ONLY("2 terminated, and their replacements reach the survivor only by gossip: they wait for it"),
     CUT_THEN_LOSS("a server is cut off, another is terminated, and the first returns: a leader at once"),
+    STALLED("no writes, and a voter's port 8300 is cut: a leave and a launch hook wait for it, and status names it"),
+    STALLED_SECURE("the same with ACLs and TLS"),
+    STALLED_DISK("the same for a voter whose disk was full; needs user namespaces"),
+    STALLED_FIVE("5 servers: a leave waits while the port 8300 of two is cut, and goes ahead beside one"),
     API_DOWN("3 servers, 2 terminated while the EC2 API is denied, then down: nothing is done until it answers"),
     COPIED_DISK("2 terminated, and a replacement has a copy of the survivor's disk: nothing is done"),
     ALL_REPLACED("3 servers, all terminated and replaced: nobody holds the data, and nothing is done"),
@@ -149,9 +153,12 @@ public enum Scenario {
                 || EnumSet.range(REFRESH, LIFETIME).contains(this);
     }
 
-    /// Whether the servers are in the autoscaling group that can have lifecycle hooks. Their quorum recovery is off.
+    /// Whether the servers are in the autoscaling group that can have lifecycle hooks. Their quorum recovery is off,
+    /// unless the scenario sets it.
     boolean usesGroupWithHooks() {
-        return isReplacement() || this == LAST_COPY || this == IPV6;
+        return isReplacement()
+                || EnumSet.range(STALLED, STALLED_FIVE).contains(this)
+                || EnumSet.of(LAST_COPY, IPV6, HISTORY).contains(this);
     }
 
     /// Whether it measures how long writes stop, which needs Consul's default timing.
@@ -184,6 +191,9 @@ public enum Scenario {
                         PARTITION,
                         GOSSIP_ONLY,
                         CUT_THEN_LOSS,
+                        STALLED,
+                        STALLED_SECURE,
+                        STALLED_FIVE,
                         CLIENT_TASKS,
                         IPV6,
                         HISTORY,
@@ -200,7 +210,7 @@ public enum Scenario {
             case FULL_DISK -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "30s");
             case HUNG, SURVIVOR_AWAY, EMPTY_CLUSTER, GOSSIP_ONLY -> Map.of("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "5m");
             case LAST_COPY, IPV6 -> Map.of("CONSUL_QUORUM_RECOVERY", "auto");
-            case FIVE_BY_HAND -> Map.of("CONSUL_QUORUM_RECOVERY", "advise");
+            case FIVE_BY_HAND, STALLED_SECURE -> Map.of("CONSUL_QUORUM_RECOVERY", "advise");
             default -> Map.of();
         };
     }
