@@ -25,7 +25,7 @@ public final class SmallDisk implements AutoCloseable {
                 .start();
         LocalCluster.until(holder::toString, () -> holder.stdoutSoFar().contains("mounted"));
         path = Path.of("/proc/" + holder.pid() + "/root" + server.data());
-        Path launcher = cluster.share("small-disk").resolve("consul-launcher");
+        Path launcher = cluster.share("small-disk-" + server.spec().id()).resolve("consul-launcher");
         String script = "#!/bin/sh\nexec nsenter --target %d --user --mount --preserve-credentials '%s' \"$@\"\n"
                 .formatted(holder.pid(), cluster.launcher());
         Unchecked.io(() -> Files.writeString(launcher, script));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /// Voters that gossip but store nothing, in a cluster without application writes. Autopilot calls them healthy there.
 public final class StalledVoterDrill {
@@ -31,6 +32,7 @@ public final class StalledVoterDrill {
     private static final long FREE_BYTES = 20L << 20;
 
     private static final String OWN_WARNING = "this server stores none of the leader's writes";
+    private static final String END_OF_STALL = "this server stores the leader's writes again";
 
     private final Stage stage;
     private final List<String> failures = new ArrayList<>();
@@ -132,12 +134,30 @@ public final class StalledVoterDrill {
             awaitLeave(sound);
 
             if (isSealed) {
-                stage.instances().restart(stalled);
+                restartAsTheRunbookSays(stalled, leader);
             } else {
                 disk.free();
-                stage.await().log(stalled, "this server stores the leader's writes again");
+                stage.await().log(stalled, END_OF_STALL);
             }
             awaitHook(replacement);
+        }
+    }
+
+    /// An entry that a follower refuses can deadlock the leader's pipeline to it (`pipelineReplicate` in raft's
+    /// `replication.go`). The restarted follower then warns again, and needs a new leader.
+    private void restartAsTheRunbookSays(LocalAgent stalled, LocalAgent leader) {
+        LocalAgent restarted = stage.instances().restart(stalled);
+        BooleanSupplier warnsAgain = () -> linesWith(restarted, OWN_WARNING).size() > 1;
+        stage.until(
+                restarted + " to catch up, or to warn again",
+                () -> restarted.peers().equals(leader.peers()) || warnsAgain.getAsBoolean());
+        stage.report().figure("cured by", warnsAgain.getAsBoolean() ? "a new leader" : "its restart");
+        if (warnsAgain.getAsBoolean()) {
+            String consul = stage.cluster().consul().binary().toString();
+            stage.cluster()
+                    .shell(leader, "'" + consul + "' operator raft transfer-leader")
+                    .exits(0);
+            stage.await().log(restarted, END_OF_STALL);
         }
     }
 
