@@ -8,6 +8,7 @@ groups:
         annotations:
           runbook: no-leader
       # A former leader can go on showing its last value.
+      # In a quiet cluster autopilot can count a stalled voter for half an hour or more.
       - alert: ConsulNoTolerance
         expr: max(consul_autopilot_failure_tolerance{job="consul-servers"} and on (instance) consul_server_isLeader == 1) < 1
         for: 15m
