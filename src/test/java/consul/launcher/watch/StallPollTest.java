@@ -9,6 +9,7 @@ import consul.launcher.watch.health.StallProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -89,9 +90,18 @@ final class StallPollTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2-190-1798222185000.tmp, 0", "2-190-1798222185000, 0", "2-100-1798222185000.tmp, 1"})
-    void saysNothingWhileAVoterReceivesOrLoadsTheLeadersSnapshot(String snapshot, int warnings) throws IOException {
-        Files.createDirectories(data.resolve("raft/snapshots").resolve(snapshot));
+    @CsvSource({
+        "2-190-1798222185000.tmp, part, 0, 0",
+        "2-190-1798222185000, whole, 600, 0",
+        "2-190-1798222185000.tmp, '', 0, 1",
+        "2-190-1798222185000.tmp, part, 600, 1",
+        "2-100-1798222185000.tmp, part, 0, 1"
+    })
+    void sparesAVoterOnlyWhileItReceivesOrLoadsTheLeadersSnapshot(String name, String content, int age, int warnings)
+            throws IOException {
+        Path snapshot = Files.createDirectories(data.resolve("raft/snapshots").resolve(name));
+        Path state = Files.writeString(snapshot.resolve("state.bin"), content);
+        Files.setLastModifiedTime(state, FileTime.from(Instant.now().minusSeconds(age)));
 
         pollFor(180);
 

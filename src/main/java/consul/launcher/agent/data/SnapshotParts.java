@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.files.NoFollow;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -32,15 +34,26 @@ public record SnapshotParts(DataFiles files, Instant since) {
     /// An archive begins with a tar header of 512 bytes and `meta.json`, which names the snapshot in its second field.
     private static final int ARCHIVE_HEAD = 640;
 
-    /// The highest index among a server's raft snapshots, finished or not; 0 without one. It lies beyond the server's
-    /// log while a snapshot from the leader is received or loaded.
+    /// The time for which a snapshot may stay unfinished after its last write.
+    private static final Duration LONGEST_SYNC = Duration.ofMinutes(1);
+
+    /// The highest index among a server's raft snapshots that are finished or being written; 0 without one. It lies
+    /// beyond the server's log while a snapshot from the leader is received or loaded.
     public static long highestIndex(Path data) {
         return ConsulFiles.entries(data.resolve("raft/snapshots")).stream()
+                .filter(snapshot -> !snapshot.toString().endsWith(".tmp") || isBeingWritten(snapshot))
                 .map(snapshot -> NAME.matcher(snapshot.getFileName().toString()))
                 .filter(Matcher::matches)
                 .mapToLong(name -> Long.parseLong(name.group("index")))
                 .max()
                 .orElse(0);
+    }
+
+    /// On a full disk each attempt to receive a snapshot leaves an empty file.
+    private static boolean isBeingWritten(Path snapshot) {
+        File state = snapshot.resolve("state.bin").toFile();
+        Instant written = Instant.ofEpochMilli(state.lastModified());
+        return state.length() > 0 && written.plus(LONGEST_SYNC).isAfter(Instant.now());
     }
 
     /// How much raft has written of the snapshots that it hasn't finished.
