@@ -238,7 +238,8 @@ final class StatusTest {
 
     @Test
     void namesAVoterThatStoresNothingAndDoesNotCountIt() throws IOException {
-        own.lastIndexes.put(follower.id, 99L);
+        own.lastIndexes.put(follower.id, 98L);
+        follower.index = 99;
 
         Said said = status("--json");
 

@@ -243,16 +243,19 @@ public final class FakeAgent implements AutoCloseable {
         return configuration.stream().map(this::healthOf).collect(Collectors.joining(",", "{\"Servers\": [", "]}"));
     }
 
+    /// This agent stands in for a server that isn't on loopback, so that no request leaves the machine.
     private String healthOf(RaftServer one) {
+        String address = one.address().startsWith("127.") ? one.address() : host + ":8300";
         return """
                 {"ID": "%s", "Name": "%s", "SerfStatus": "alive", "Leader": %s, "Voter": %s, "Healthy": %s,
-                 "LastIndex": %d}""".formatted(
+                 "LastIndex": %d, "Address": "%s"}""".formatted(
                         one.id(),
                         one.id().replace("id-", "i-0000000"),
                         one.address().equals(leader),
                         one.voter(),
                         !unhealthy.contains(one.id()),
-                        lastIndexes.getOrDefault(one.id(), index));
+                        lastIndexes.getOrDefault(one.id(), index),
+                        address);
     }
 
     /// The paths that were asked, each once.

@@ -13,7 +13,14 @@ import java.util.List;
 ///     by [VoterProgress]
 /// @param lastIndex the end of its raft log, when the leader last got its figures
 public record AutopilotServer(
-        String id, String name, String serfStatus, boolean leader, boolean voter, boolean healthy, long lastIndex) {
+        String id,
+        String name,
+        String address,
+        String serfStatus,
+        boolean leader,
+        boolean voter,
+        boolean healthy,
+        long lastIndex) {
 
     boolean isAlive() {
         return serfStatus.equals("alive");
@@ -48,6 +55,7 @@ public record AutopilotServer(
         return new AutopilotServer(
                 Json.text(json, "ID"),
                 json.path("Name").asText(),
+                json.path("Address").asText(),
                 Json.text(json, "SerfStatus"),
                 json.path("Leader").asBoolean(),
                 Json.flag(json, "Voter"),

@@ -5,12 +5,13 @@ import consul.launcher.agent.api.Voters.Voter;
 import consul.launcher.common.time.Sleeper;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The rule for whether a voter works: autopilot calls it healthy, and it hasn't stalled. A voter has stalled if its
 /// raft log is shorter than the leader's, and doesn't grow. Safe for several threads.
@@ -24,9 +25,20 @@ public final class VoterProgress {
     private static final Duration SHORTEST_STALL = Duration.ofSeconds(4);
 
     /// How long a caller with time waits for a log to grow. A busy server can miss some of autopilot's rounds.
-    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Duration PATIENCE = Duration.ofSeconds(7);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    /// The time between two answers, a little more than a round of autopilot. With a shorter one each wait would end
+    /// with that round, and servers that began to leave one after the other would decide together.
+    private static final Duration INTERVAL = Duration.ofMillis(2500);
+
+    /// How often in an interval the caller can end the wait.
+    private static final int STEPS_PER_INTERVAL = 25;
+
+    /// Enough for a second voter that stalls during the wait.
+    private static final int MAX_ANSWERS = 7;
+
+    /// Short, since a firewall may drop requests to other servers.
+    private static final Duration VOTER_TIMEOUT = Duration.ofMillis(500);
 
     /// The end of a log that is shorter than the leader's, and when it was first seen there.
     private record Standstill(long index, long sinceNanos) {}
@@ -54,24 +66,45 @@ public final class VoterProgress {
     }
 
     /// Waits until each voter has been seen to store entries, or has stalled. That takes one request in an idle
-    /// cluster, up to 2 s under writes, and 8 s for a new stall. Needs a leader and `operator = "read"`.
+    /// cluster, up to 2.5 s under writes, and 7.5 s for a new stall. Needs a leader and `operator = "read"`.
     ///
     /// @param mayWait once it is false, a voter counts unless it has been seen to stall
     public ApiAnswer<Voters> judge(ConsulClient agent, BooleanSupplier mayWait) {
-        var evidence = new Evidence();
-        while (true) {
+        return judge(agent, mayWait, _ -> false);
+    }
+
+    /// As above, for a caller that may not need every voter.
+    ///
+    /// @param areEnough ends the wait. It gets a verdict in which the voters that are still awaited don't work
+    public ApiAnswer<Voters> judge(ConsulClient agent, BooleanSupplier mayWait, Predicate<Voters> areEnough) {
+        List<AutopilotServer> previous = List.of();
+        for (int answers = 1; ; answers++) {
             long asked = nanoTime.getAsLong();
             ApiAnswer<List<AutopilotServer>> answer = observe(agent);
-            answer.toOptional().ifPresent(servers -> evidence.add(servers, asked));
-            if (!(answer instanceof ApiAnswer.Ok) || evidence.isComplete() || !mayWait.getAsBoolean()) {
-                return answer.map(_ -> evidence.verdict());
+            if (!(answer instanceof ApiAnswer.Ok(List<AutopilotServer> latest))) {
+                return answer.map(_ -> Voters.UNKNOWN);
+            }
+            var evidence = new Evidence(previous, latest, asked);
+            Voters proven = evidence.withoutDoubtful();
+            if (mayWait.getAsBoolean() && areEnough.test(proven)) {
+                return new ApiAnswer.Ok<>(proven);
+            }
+            if (evidence.isComplete() || !mayWait.getAsBoolean() || answers == MAX_ANSWERS) {
+                return new ApiAnswer.Ok<>(evidence.verdict(agent));
             }
             try {
-                sleeper.sleep(POLL_INTERVAL);
+                pause(mayWait);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return new ApiAnswer.Unreachable<>("interrupted", /* sent= */ false);
             }
+            previous = latest;
+        }
+    }
+
+    private void pause(BooleanSupplier mayWait) throws InterruptedException {
+        for (int step = 0; step < STEPS_PER_INTERVAL && mayWait.getAsBoolean(); step++) {
+            sleeper.sleep(INTERVAL.dividedBy(STEPS_PER_INTERVAL));
         }
     }
 
@@ -95,56 +128,68 @@ public final class VoterProgress {
         return new Standstill(server.lastIndex(), nanoTime.getAsLong());
     }
 
-    /// What autopilot's answers have shown during one call of [#judge].
+    /// Autopilot's last two answers in a call of [#judge].
     private final class Evidence {
 
-        private final Map<String, Long> firstIndexes = new HashMap<>();
-        private final Set<String> seenStoring = new HashSet<>();
+        private final List<AutopilotServer> previous;
+        private final List<AutopilotServer> voters;
+        private final long leadersIndex;
+        private final long askedNanos;
 
-        /// Under heavy writes autopilot's word changes from round to round, and the wait must not cost a voter.
-        private final Set<String> seenHealthy = new HashSet<>();
-
-        private List<AutopilotServer> voters = List.of();
-        private long askedNanos;
-
-        void add(List<AutopilotServer> servers, long asked) {
-            long leadersIndex = AutopilotServer.leadersIndex(servers);
-            voters = servers.stream().filter(AutopilotServer::voter).toList();
-            askedNanos = asked;
-            for (AutopilotServer voter : voters) {
-                long firstIndex = firstIndexes.computeIfAbsent(voter.id(), _ -> voter.lastIndex());
-                if (voter.lastIndex() >= leadersIndex || voter.lastIndex() > firstIndex) {
-                    seenStoring.add(voter.id());
-                }
-                if (voter.healthy()) {
-                    seenHealthy.add(voter.id());
-                }
-            }
+        Evidence(List<AutopilotServer> previous, List<AutopilotServer> latest, long askedNanos) {
+            this.previous = previous;
+            this.voters = latest.stream().filter(AutopilotServer::voter).toList();
+            this.leadersIndex = AutopilotServer.leadersIndex(latest);
+            this.askedNanos = askedNanos;
         }
 
         boolean isComplete() {
             return voters.stream().filter(this::isInDoubt).allMatch(voter -> hasStoodStill(voter, PATIENCE));
         }
 
-        Voters verdict() {
+        Voters withoutDoubtful() {
+            return judgeEach(voter -> isInDoubt(voter) ? State.UNHEALTHY : byAutopilot(voter));
+        }
+
+        Voters verdict(ConsulClient agent) {
+            return judgeEach(voter -> hasStalled(voter, agent) ? State.STALLED : byAutopilot(voter));
+        }
+
+        private Voters judgeEach(Function<AutopilotServer, State> rule) {
             return new Voters(voters.stream()
-                    .map(voter -> new Voter(voter.id(), voter.name(), stateOf(voter)))
+                    .map(voter -> new Voter(voter.id(), voter.name(), rule.apply(voter)))
                     .toList());
         }
 
-        private State stateOf(AutopilotServer voter) {
-            if (isInDoubt(voter) && hasStoodStill(voter, SHORTEST_STALL)) {
-                return State.STALLED;
-            }
-            return voter.isAlive() && seenHealthy.contains(voter.id()) ? State.WORKS : State.UNHEALTHY;
+        /// Either answer counts, since under heavy writes autopilot's word changes from round to round.
+        private State byAutopilot(AutopilotServer voter) {
+            boolean wasHealthy = before(voter).anyMatch(AutopilotServer::healthy);
+            return voter.isAlive() && (voter.healthy() || wasHealthy) ? State.WORKS : State.UNHEALTHY;
+        }
+
+        private boolean hasStalled(AutopilotServer voter, ConsulClient agent) {
+            return isInDoubt(voter) && hasStoodStill(voter, SHORTEST_STALL) && !showsLeadersEntries(voter, agent);
         }
 
         private boolean isInDoubt(AutopilotServer voter) {
-            return voter.isAlive() && !seenStoring.contains(voter.id());
+            boolean hasGrown = before(voter).anyMatch(earlier -> voter.lastIndex() > earlier.lastIndex());
+            return voter.isAlive() && voter.lastIndex() < leadersIndex && !hasGrown;
         }
 
         private boolean hasStoodStill(AutopilotServer voter, Duration time) {
             return askedNanos - standstillOf(voter).sinceNanos() >= time.toNanos();
+        }
+
+        /// Asks the voter itself. After a cut, autopilot's connection can stay dead for longer than raft's.
+        private boolean showsLeadersEntries(AutopilotServer voter, ConsulClient agent) {
+            ConsulClient asked = agent.at(Member.host(voter.address()), VOTER_TIMEOUT);
+            return asked.self() instanceof ApiAnswer.Ok(AgentSelf self)
+                    && self.nodeId().equals(voter.id())
+                    && self.raft().map(RaftStats::lastIndex).orElse(0L) >= leadersIndex;
+        }
+
+        private Stream<AutopilotServer> before(AutopilotServer voter) {
+            return previous.stream().filter(earlier -> earlier.id().equals(voter.id()));
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Makes a server leave the cluster. The server transfers its leadership, is removed from the raft configuration, and
@@ -207,8 +208,10 @@ public final class LeaveProcedure {
         if (address.isEmpty()) {
             return LeaveDecision.stay("there is no leader to take this server out of the raft configuration");
         }
+        Predicate<Voters> allowLeave =
+                voters -> LeavePolicy.decide(voters, self.nodeId()).leaves();
         // A stopping server needs its time for the leave, and its vote ends either way.
-        ApiAnswer<Voters> judged = progress.judge(agent, () -> !stopRequested);
+        ApiAnswer<Voters> judged = progress.judge(agent, () -> !stopRequested, allowLeave);
         ApiAnswer<Voters> current = judged.then(voters -> withoutRemoved(voters, agent));
         if (!(current instanceof ApiAnswer.Ok(Voters voters))) {
             return LeavePolicy.unknown(current.describe());

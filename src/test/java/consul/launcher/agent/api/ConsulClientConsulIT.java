@@ -133,6 +133,7 @@ final class ConsulClientConsulIT {
                         .equals(List.of(new AutopilotServer(
                                 self.nodeId(),
                                 self.nodeName(),
+                                SERVER + ":8300",
                                 "alive",
                                 true,
                                 true,

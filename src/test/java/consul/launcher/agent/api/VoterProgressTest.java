@@ -83,6 +83,41 @@ final class VoterProgressTest {
     }
 
     @Test
+    void countsAVoterThatItselfShowsTheLeadersEntriesWhileAutopilotsFiguresAreOld() {
+        try (FakeAgent follower = FakeAgent.at("2", "127.0.0.2", agent.port())) {
+            agent.configuration = List.of(agent.asVoter(), follower.asVoter());
+            follower.configuration = agent.configuration;
+            follower.index = 99;
+            assertEquals(State.STALLED, judge(true));
+
+            follower.index = 100;
+            assertEquals(State.WORKS, judge(false));
+        }
+    }
+
+    @Test
+    void doesNotCountAVoterThatStallsWhileAnotherIsAwaited() {
+        agent.configuration =
+                List.of(agent.asVoter(), agent.configuration.getLast(), new RaftServer("id-3", "10.0.0.3:8300", true));
+        agent.lastIndexes.put("id-3", 90L);
+        agent.lastIndexes.put(FOLLOWER, 100L);
+        afterPause = () -> agent.index = 101;
+
+        assertEquals(State.STALLED, judge(true));
+    }
+
+    /// Otherwise servers that begin to leave one after the other decide together.
+    @ParameterizedTest
+    @CsvSource({"100", "1900"})
+    void waitsEquallyLongWheneverAutopilotsNextRoundComes(int millis) {
+        afterPause = () -> agent.lastIndexes.put(FOLLOWER, now.toMillis() < millis ? 90L : 100L);
+
+        judge(true);
+
+        assertEquals(Duration.ofMillis(2500), now);
+    }
+
+    @Test
     void awaitsNoServerWithoutAVote() {
         agent.configuration = List.of(agent.asVoter(), new RaftServer(FOLLOWER, "10.0.0.2:8300", false));
 

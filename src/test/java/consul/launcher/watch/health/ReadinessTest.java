@@ -40,9 +40,9 @@ final class ReadinessTest {
     @Test
     void aServerCountsAsAVoterOnlyIfAutopilotListsItAsAHealthyOne() {
         List<AutopilotServer> servers = List.of(
-                new AutopilotServer("healthy", "", "alive", false, /* voter= */ true, /* healthy= */ true, 0),
-                new AutopilotServer("joining", "", "alive", false, /* voter= */ false, /* healthy= */ true, 0),
-                new AutopilotServer("behind", "", "alive", false, /* voter= */ true, /* healthy= */ false, 0));
+                new AutopilotServer("healthy", "", "", "alive", false, /* voter= */ true, /* healthy= */ true, 0),
+                new AutopilotServer("joining", "", "", "alive", false, /* voter= */ false, /* healthy= */ true, 0),
+                new AutopilotServer("behind", "", "", "alive", false, /* voter= */ true, /* healthy= */ false, 0));
 
         assertEquals(Optional.empty(), Readiness.problemInAutopilot("healthy", servers));
         assertTrue(Readiness.problemInAutopilot("joining", servers).isPresent());

@@ -14,7 +14,7 @@ class LeavePolicyTest {
 
     private static List<AutopilotServer> servers(String states) {
         return states.chars()
-                .mapToObj(state -> new AutopilotServer("", "", "alive", false, state != 'o', true, 0))
+                .mapToObj(state -> new AutopilotServer("", "", "", "alive", false, state != 'o', true, 0))
                 .toList();
     }
 

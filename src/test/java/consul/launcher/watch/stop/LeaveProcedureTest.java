@@ -301,6 +301,16 @@ final class LeaveProcedureTest {
     }
 
     @Test
+    void doesNotWaitForItsOwnLog() throws InterruptedException {
+        agent.lastIndexes.put(agent.id, 99L);
+
+        leave(LeaveMode.AUTO);
+
+        assertEquals(List.of(Way.LEAVE), ways);
+        assertEquals(1, agent.asked(HEALTH));
+    }
+
+    @Test
     void staysAtItsStopBesideAVoterThatIsKnownToStoreNothing() throws InterruptedException {
         agent.lastIndexes.put("id-3", 99L);
         LeaveProcedure procedure = leave(LeaveMode.AUTO);
