@@ -49,8 +49,8 @@ final class StatusSurvey {
     /// For EC2's request alone. An instance without a route to EC2 shouldn't wait for the whole timeout.
     private static final Duration EC2_LIMIT = Duration.ofSeconds(5);
 
-    /// The wait for the voters' logs ends this long before the timeout, so that its last answer isn't late.
-    private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
+    /// The wait for the voters' logs ends this long before the timeout, so that its last answers aren't late.
+    private static final Duration LAST_REQUESTS = Duration.ofSeconds(2);
 
     private final LauncherContext context;
     private final RunningSetup setup;
@@ -116,7 +116,7 @@ final class StatusSurvey {
     }
 
     private boolean mayWait() {
-        return deadline.isFurtherAwayThan(LAST_REQUEST);
+        return deadline.isFurtherAwayThan(LAST_REQUESTS);
     }
 
     /// A read that is late within a short `--timeout` shows no failure.

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -152,7 +153,7 @@ public final class VoterProgress {
         }
 
         Voters verdict(ConsulClient agent) {
-            return judgeEach(voter -> hasStalled(voter, agent) ? State.STALLED : byAutopilot(voter));
+            return judgeEach(voter -> seemsStalled(voter) ? byOwnAnswer(voter, agent) : byAutopilot(voter));
         }
 
         private Voters judgeEach(Function<AutopilotServer, State> rule) {
@@ -167,8 +168,8 @@ public final class VoterProgress {
             return voter.isAlive() && (voter.healthy() || wasHealthy) ? State.WORKS : State.UNHEALTHY;
         }
 
-        private boolean hasStalled(AutopilotServer voter, ConsulClient agent) {
-            return isInDoubt(voter) && hasStoodStill(voter, SHORTEST_STALL) && !showsLeadersEntries(voter, agent);
+        private boolean seemsStalled(AutopilotServer voter) {
+            return isInDoubt(voter) && hasStoodStill(voter, SHORTEST_STALL);
         }
 
         private boolean isInDoubt(AutopilotServer voter) {
@@ -181,11 +182,16 @@ public final class VoterProgress {
         }
 
         /// Asks the voter itself. After a cut, autopilot's connection can stay dead for longer than raft's.
-        private boolean showsLeadersEntries(AutopilotServer voter, ConsulClient agent) {
-            ConsulClient asked = agent.at(Member.host(voter.address()), VOTER_TIMEOUT);
-            return asked.self() instanceof ApiAnswer.Ok(AgentSelf self)
-                    && self.nodeId().equals(voter.id())
-                    && self.raft().map(RaftStats::lastIndex).orElse(0L) >= leadersIndex;
+        private State byOwnAnswer(AutopilotServer voter, ConsulClient agent) {
+            Optional<RaftStats> log = agent.at(Member.host(voter.address()), VOTER_TIMEOUT)
+                    .self()
+                    .toOptional()
+                    .filter(self -> self.nodeId().equals(voter.id()))
+                    .flatMap(AgentSelf::raft);
+            if (log.isEmpty()) {
+                return voter.healthy() ? State.SEEMS_STALLED : State.STALLED;
+            }
+            return log.get().lastIndex() < leadersIndex ? State.STALLED : byAutopilot(voter);
         }
 
         private Stream<AutopilotServer> before(AutopilotServer voter) {

@@ -17,6 +17,8 @@ public record Voters(List<Voter> all) {
         WORKS,
         /// The voter is alive in gossip, but stores none of the leader's entries.
         STALLED,
+        /// Autopilot calls the voter healthy, but its figures show a stall, and the voter itself can't be asked.
+        SEEMS_STALLED,
         /// Autopilot finds the voter failed, slow or far behind.
         UNHEALTHY
     }
@@ -32,7 +34,7 @@ public record Voters(List<Voter> all) {
         public String describe() {
             return switch (state) {
                 case WORKS -> name + " works";
-                case STALLED -> name + " stores none of the leader's writes";
+                case STALLED, SEEMS_STALLED -> name + " stores none of the leader's writes";
                 case UNHEALTHY -> name + " isn't healthy";
             };
         }
@@ -51,7 +53,8 @@ public record Voters(List<Voter> all) {
     }
 
     public List<Voter> stalled() {
-        return only(voter -> voter.state() == State.STALLED).all();
+        return only(voter -> voter.state() == State.STALLED || voter.state() == State.SEEMS_STALLED)
+                .all();
     }
 
     public Optional<Voter> find(String id) {
@@ -60,6 +63,14 @@ public record Voters(List<Voter> all) {
 
     public Voters only(Predicate<Voter> wanted) {
         return new Voters(all.stream().filter(wanted).toList());
+    }
+
+    /// The same voters, of which those that only seem stalled work.
+    public Voters withBenefitOfDoubt() {
+        return new Voters(all.stream()
+                .map(voter ->
+                        voter.state() == State.SEEMS_STALLED ? new Voter(voter.id(), voter.name(), State.WORKS) : voter)
+                .toList());
     }
 
     /// How many more voters may fail; empty if the voters aren't known.

@@ -65,6 +65,8 @@ final class LeavePolicy {
             return LeaveDecision.stay(
                     others.withFaults("only " + share + " that would be left are healthy, which is no quorum"));
         }
-        return LeaveDecision.leave("the instance is going away, and " + share + " left are healthy");
+        // A leave doesn't wait for voters that it can do without.
+        String bound = others.working() < others.size() ? "at least " : "";
+        return LeaveDecision.leave("the instance is going away, and " + bound + share + " left are healthy");
     }
 }

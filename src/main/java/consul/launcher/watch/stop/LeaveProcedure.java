@@ -210,13 +210,15 @@ public final class LeaveProcedure {
         }
         Predicate<Voters> allowLeave =
                 voters -> LeavePolicy.decide(voters, self.nodeId()).leaves();
-        // A stopping server needs its time for the leave, and its vote ends either way.
+        // A stopping server needs its time for the leave.
         ApiAnswer<Voters> judged = progress.judge(agent, () -> !stopRequested, allowLeave);
         ApiAnswer<Voters> current = judged.then(voters -> withoutRemoved(voters, agent));
         if (!(current instanceof ApiAnswer.Ok(Voters voters))) {
             return LeavePolicy.unknown(current.describe());
         }
-        return LeavePolicy.decide(voters, self.nodeId());
+        // A stopping server's vote ends either way, and it gets no later attempt.
+        Voters counted = stopRequested ? voters.withBenefitOfDoubt() : voters;
+        return LeavePolicy.decide(counted, self.nodeId());
     }
 
     /// For up to 2 s autopilot still lists a server that has been removed.

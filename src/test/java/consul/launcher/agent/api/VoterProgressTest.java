@@ -54,7 +54,7 @@ final class VoterProgressTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, WORKS", "7, WORKS", "9, STALLED"})
+    @CsvSource({"2, WORKS", "7, WORKS", "9, SEEMS_STALLED"})
     void countsAVoterThatTrailsIfItsLogGrows(int afterSeconds, State state) {
         afterPause = () -> {
             agent.index = 100 + now.toMillis();
@@ -103,7 +103,7 @@ final class VoterProgressTest {
         agent.lastIndexes.put(FOLLOWER, 100L);
         afterPause = () -> agent.index = 101;
 
-        assertEquals(State.STALLED, judge(true));
+        assertEquals(State.SEEMS_STALLED, judge(true));
     }
 
     /// Otherwise servers that begin to leave one after the other decide together.
@@ -134,7 +134,7 @@ final class VoterProgressTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 90, WORKS", "4, 90, STALLED", "60, 91, WORKS"})
+    @CsvSource({"3, 90, WORKS", "4, 90, SEEMS_STALLED", "60, 91, WORKS"})
     void goesByAnEarlierObservationWhereItMayNotWait(int seconds, long index, State state) {
         progress.observe(agent.open());
         now = now.plusSeconds(seconds);
@@ -148,6 +148,6 @@ final class VoterProgressTest {
         progress.observe(agent.open());
         agent.lastIndexes.put(FOLLOWER, 91L);
 
-        assertEquals(State.STALLED, judge(true));
+        assertEquals(State.SEEMS_STALLED, judge(true));
     }
 }

@@ -310,15 +310,22 @@ final class LeaveProcedureTest {
         assertEquals(1, agent.asked(HEALTH));
     }
 
-    @Test
-    void staysAtItsStopBesideAVoterThatIsKnownToStoreNothing() throws InterruptedException {
-        agent.lastIndexes.put("id-3", 99L);
-        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+    @ParameterizedTest
+    @CsvSource({"true, SIGNAL", "false, LEAVE"})
+    void staysAtItsStopOnlyBesideAVoterThatConfirmsItsStall(boolean answers, Way way) throws InterruptedException {
+        try (FakeAgent stalled = FakeAgent.at("3", "127.0.0.3", agent.port())) {
+            agent.configuration = List.of(all.get(0), all.get(1), stalled.asVoter());
+            agent.lastIndexes.put(stalled.id, 99L);
+            stalled.configuration = agent.configuration;
+            stalled.index = 99;
+            stalled.down = !answers;
+            LeaveProcedure procedure = leave(LeaveMode.AUTO);
 
-        procedure.stopRequested();
-        procedure.run(agent.open(), () -> false, ways::add);
+            procedure.stopRequested();
+            procedure.run(agent.open(), () -> false, ways::add);
 
-        assertEquals(List.of(Way.SIGNAL, Way.SIGNAL), ways);
+            assertEquals(List.of(Way.SIGNAL, way), ways);
+        }
     }
 
     @Test
