@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import consul.launcher.common.json.Json;
-import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import java.io.IOException;
@@ -23,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What becomes of the applications' checks when a waiting launcher takes a client over.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
-final class CheckHandoverConsulIT extends WithSnapshots {
-
-    private static final int CLIENT = 4;
+final class CheckHandoverConsulIT extends WithStandby {
 
     /// The check doesn't run during the test, so it shows the status with which the agent began.
     private static final String RARELY = "\"Interval\": \"100000h\"";
@@ -46,8 +44,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
         LocalAgent standby = takeOver(first);
         assertEquals(expected, statuses(standby), standby::logTail);
 
-        LocalAgent next = startClient(CLIENT);
-        standby.process().await();
+        LocalAgent next = handBack(standby);
         assertEquals(expected, statuses(ready(next)), next::logTail);
     }
 
@@ -113,37 +110,92 @@ final class CheckHandoverConsulIT extends WithSnapshots {
         assertEquals(Set.of("header", "body"), statuses(standby).keySet());
     }
 
-    /// Returns the client.
-    private LocalAgent startCluster() {
-        prepare("");
-        variables.remove("CONSUL_SNAPSHOT_URL");
-        variables.putAll(ClusterSecrets.all(cluster));
-        cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
-        ready(startServer(1));
-        variables.put("CONSUL_LEAVE", "with-instance");
-        return ready(startClient(CLIENT));
+    @Test
+    void aServiceThatIsRegisteredAgainAsTheApiOpensCostsNoCheckAtALaterReload() {
+        LocalAgent standby = pausedHandoverOf("again", "removed", "sick");
+
+        register(standby, "again", noted("old"));
+        standby.process().signal("CONT");
+        request(ready(standby), "service/deregister/removed", "");
+
+        assertLasts(Map.of("again", "old", "sick", "old"), standby);
     }
 
-    /// The standby joins by tag, so it logs the servers once it has asked the client.
-    private LocalAgent takeOver(LocalAgent client) {
-        Map<String, String> ofStandby = new TreeMap<>(variables);
-        ofStandby.keySet().removeAll(ClusterSecrets.SERVERS_ONLY);
-        ofStandby.put("CONSUL_STANDBY", "true");
-        ofStandby.put("CONSUL_LOCAL_CONFIG", "{}");
-        LocalAgent standby = cluster.start(client.spec(), ofStandby);
-        standby.awaitLog("the servers for a takeover are");
-        client.stop();
-        return ready(standby);
+    @Test
+    void aCheckThatIsDroppedAsTheApiOpensStaysAway() {
+        LocalAgent standby = pausedHandoverOf("dropped", "kept");
+
+        request(standby, "check/deregister/service:dropped", "");
+        standby.process().signal("CONT");
+
+        assertLasts(Map.of("kept", "old"), ready(standby));
     }
 
-    private static LocalAgent ready(LocalAgent agent) {
-        Eventually.until(agent::logTail, () -> agent.isReady() && agent.leader().isPresent());
-        return agent;
+    @ParameterizedTest(name = "the launcher is killed: {0}")
+    @ValueSource(booleans = {false, true})
+    void eachChangeAsTheApiOpensLasts(boolean isKilled) {
+        LocalAgent standby = pausedHandoverOf("kept", "changed", "ttl", "replaced", "removed", "back", "bare");
+
+        register(standby, "changed", noted("new"));
+        register(standby, "ttl", "\"TTL\": \"1h\", \"Notes\": \"new\"");
+        request(standby, "check/pass/service:ttl", "");
+        request(standby, "service/register?replace-existing-checks=true", "{\"Name\": \"replaced\"}");
+        for (String service : List.of("removed", "back", "bare")) {
+            request(standby, "service/deregister/" + service, "");
+        }
+        register(standby, "back", noted("new"));
+        request(standby, "service/register", "{\"Name\": \"bare\"}");
+        if (isKilled) {
+            standby.kill();
+        } else {
+            standby.process().signal("CONT");
+        }
+
+        LocalAgent agent = ready(isKilled ? startClient(CLIENT) : standby);
+        LocalAgent last = assertLasts(Map.of("kept", "old", "changed", "new", "ttl", "new", "back", "new"), agent);
+        assertEquals("passing", statuses(last).get("ttl"));
+        assertEquals(
+                Set.of("kept", "changed", "ttl", "replaced", "back", "bare"),
+                listed(last, "services", "ID", "Service").keySet());
+    }
+
+    /// Returns a standby whose Consul answers, while its launcher is paused since Consul's start.
+    private LocalAgent pausedHandoverOf(String... services) {
+        LocalAgent first = startCluster();
+        for (String service : services) {
+            register(first, service, noted("old"));
+        }
+        LocalAgent standby = startStandby(first);
+        pauseNextLauncher();
+        first.stop();
+        Eventually.until(standby::logTail, standby::answers);
+        assertTrue(hasCopies(standby), standby::logTail);
+        return standby;
+    }
+
+    /// Asserts the checks' notes, by service, after a reload, a restart and a handover. Returns the last agent.
+    private LocalAgent assertLasts(Map<String, String> notes, LocalAgent agent) {
+        assertEquals(200, agent.put("/v1/agent/reload", ""), agent::logTail);
+        assertEquals(notes, notes(agent), "after a reload");
+        agent.stop();
+        LocalAgent restarted = ready(startClient(CLIENT));
+        assertEquals(notes, notes(restarted), "after a restart");
+        LocalAgent standby = takeOver(restarted);
+        assertEquals(notes, notes(standby), "after the next handover");
+        return standby;
+    }
+
+    private static Map<String, String> notes(LocalAgent agent) {
+        return listed(agent, "checks", "ServiceName", "Notes");
+    }
+
+    private static String noted(String notes) {
+        return "\"HTTP\": \"http://127.0.0.1:1/\", \"Notes\": \"" + notes + "\", " + RARELY;
     }
 
     private static void register(LocalAgent client, String service, String check) {
         String body = "{\"Name\": \"%s\", \"Check\": {%s}}".formatted(service, check);
-        Eventually.until(client::logTail, () -> client.as("").put("/v1/agent/service/register", body) == 200);
+        request(client, "service/register", body);
     }
 
     /// Answers 200 to the request with the accepted method and header, and 503 to any other.
@@ -161,11 +213,7 @@ final class CheckHandoverConsulIT extends WithSnapshots {
 
     /// By the service's name.
     private static Map<String, String> statuses(LocalAgent agent) {
-        Map<String, String> statuses = new TreeMap<>();
-        Json.objectOrMissing(agent.get("/v1/agent/checks").orElse(""))
-                .forEach(check -> statuses.put(
-                        check.path("ServiceName").asText(), check.path("Status").asText()));
-        return statuses;
+        return listed(agent, "checks", "ServiceName", "Status");
     }
 
     private static Map<Path, String> storedChecks(LocalAgent agent) throws IOException {

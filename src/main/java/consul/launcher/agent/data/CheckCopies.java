@@ -1,67 +1,128 @@
 package consul.launcher.agent.data;
 
+import consul.launcher.common.files.HeldDirectory;
+import consul.launcher.common.files.NoFollow;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Keeps the files of stored checks in `launcher/check-HASH` while Consul starts. Consul deletes a stored check that
-/// its configuration defines too. The copies are hard links, so a file comes back with its owner and its mode.
+/// Keeps a [CheckCopy] of stored checks while Consul starts. Consul deletes a stored check that its configuration
+/// defines too.
 ///
-/// Each step syncs its directory once for all checks, since the instance has no agent until Consul has started.
+/// Each step opens and syncs its directories once for all checks, since the instance has no agent until Consul has
+/// started.
 public record CheckCopies(DataFiles files) {
 
     private static final String ORIGINALS = "checks";
+    private static final String STATES = "state";
     private static final String COPIES = "launcher";
-    private static final String COPY = "check-";
 
     /// The copies are on disk when this returns.
     ///
     /// @param checks at least one
     public void keep(List<StoredCheck> checks) throws IOException {
-        for (StoredCheck check : checks) {
-            files.linkIfMissing(original(check.file()), copy(check.file()));
-        }
-        files.sync(COPIES);
-    }
-
-    /// Whether Consul has deleted the original of every copy.
-    public boolean areOriginalsGone() throws IOException {
-        for (String file : kept()) {
-            if (files.exists(original(file))) {
-                return false;
+        files.createDirectory(COPIES);
+        try (HeldDirectory originals = files.openDirectory(ORIGINALS);
+                HeldDirectory copies = files.openDirectory(COPIES)) {
+            createStates(originals.path());
+            try (HeldDirectory states = openStates(originals)) {
+                for (StoredCheck check : checks) {
+                    new CheckCopy(check.file(), originals, states, copies).create();
+                }
+                if (states != null) {
+                    files.sync(states);
+                }
+                files.sync(copies);
             }
         }
-        return true;
     }
 
-    /// Turns the copies into stored checks again. A check that was registered anew since keeps its new file.
+    /// Whether a handover has begun and isn't finished.
+    boolean exist() {
+        return !kept().isEmpty();
+    }
+
+    /// Whether Consul has deleted the original of every copy. Stays true when checks are registered again.
+    public boolean areOriginalsGone() throws IOException {
+        try (HeldDirectory originals = files.openDirectory(ORIGINALS);
+                HeldDirectory copies = files.openDirectory(COPIES)) {
+            for (String hash : kept()) {
+                if (new CheckCopy(hash, originals, /* states= */ null, copies).isStored()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /// Turns the copies into stored checks again, except for checks that were registered anew or deregistered since.
     public void putBack() throws IOException {
-        List<String> kept = kept();
-        if (kept.isEmpty()) {
+        if (!exist()) {
             return;
         }
-        for (String file : kept) {
-            files.linkIfMissing(copy(file), original(file));
+        files.createDirectory(ORIGINALS);
+        try (HeldDirectory originals = files.openDirectory(ORIGINALS);
+                HeldDirectory states = openStates(originals);
+                HeldDirectory copies = files.openDirectory(COPIES)) {
+            List<CheckCopy> all = kept().stream()
+                    .map(hash -> new CheckCopy(hash, originals, states, copies))
+                    .toList();
+            store(all, originals);
+            for (CheckCopy copy : all) {
+                copy.delete();
+            }
+            files.sync(copies);
         }
-        files.sync(ORIGINALS);
-        for (String file : kept) {
-            files.unlink(copy(file));
+    }
+
+    private void store(List<CheckCopy> copies, HeldDirectory originals) throws IOException {
+        List<CheckCopy> stored = new ArrayList<>();
+        for (CheckCopy copy : copies) {
+            if (copy.tryStore()) {
+                stored.add(copy);
+            }
         }
-        files.sync(COPIES);
+        files.sync(originals);
+        // A deregistration that was under way has found no file to delete.
+        for (CheckCopy copy : stored) {
+            copy.withdrawIfDeregistered();
+        }
     }
 
     private List<String> kept() {
         return ConsulFiles.entries(files.data().resolve(COPIES)).stream()
-                .map(file -> file.getFileName().toString())
-                .filter(name -> name.startsWith(COPY))
-                .map(name -> name.substring(COPY.length()))
+                .flatMap(file -> CheckCopy.hashOf(file.getFileName().toString()).stream())
+                .distinct()
                 .toList();
     }
 
-    private static String original(String file) {
-        return ORIGINALS + "/" + file;
+    /// Consul creates this directory only for a TTL check. It gets its name last, since Consul can't deregister any
+    /// check while the directory is another user's.
+    private static void createStates(Path originals) {
+        Path states = originals.resolve(STATES);
+        if (Files.exists(states, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        Path parent = originals.resolve(".");
+        Path partial = originals.resolve(STATES + ".part");
+        try {
+            Files.deleteIfExists(partial);
+            Files.createDirectory(partial);
+            NoFollow.copyOwner(NoFollow.attributes(parent), partial);
+            if (NoFollow.uid(partial) == NoFollow.uid(parent)) {
+                Files.move(partial, states);
+            }
+        } catch (IOException e) {
+            // As on a full disk. The copies go without marks, which is better than checks that begin critical.
+        }
     }
 
-    private static String copy(String file) {
-        return COPIES + "/" + COPY + file;
+    private static @Nullable HeldDirectory openStates(HeldDirectory originals) throws IOException {
+        Path states = originals.path().resolve(STATES);
+        return Files.isDirectory(states, LinkOption.NOFOLLOW_LINKS) ? HeldDirectory.open(states) : null;
     }
 }

@@ -89,14 +89,14 @@ public class DataFiles {
 
     /// Replaces a file atomically, and syncs it to disk.
     public void write(String name, String text) throws IOException {
-        createDirectoryOf(name);
+        createDirectory(directoryOf(name));
         change(name, file -> replace(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC));
     }
 
     /// Replaces a file atomically, without a sync. After a power failure the file may have its old content, or be
     /// empty.
     public void writeUnsynced(String name, String text) throws IOException {
-        createDirectoryOf(name);
+        createDirectory(directoryOf(name));
         access(name, (_, file) -> replace(file, text, StandardOpenOption.CREATE_NEW));
     }
 
@@ -122,26 +122,6 @@ public class DataFiles {
             NoFollow.makeReadable(file);
             Files.createLink(sibling(file, to), file);
         });
-    }
-
-    /// Creates a hard link to a file in any of the directories, unless `to` exists. Doesn't sync.
-    void linkIfMissing(String from, String to) throws IOException {
-        createDirectoryOf(to);
-        if (!exists(to)) {
-            access(to, (_, link) -> access(from, (_, file) -> Files.createLink(link, file)));
-        }
-    }
-
-    /// Deletes a file, if it exists. Doesn't sync.
-    void unlink(String name) throws IOException {
-        access(name, (_, file) -> Files.deleteIfExists(file));
-    }
-
-    /// Syncs a directory to disk, once for many changes.
-    void sync(String directory) throws IOException {
-        try (HeldDirectory held = openDirectory(directory)) {
-            sync(held);
-        }
     }
 
     void sync(HeldDirectory directory) throws IOException {
@@ -240,8 +220,8 @@ public class DataFiles {
     }
 
     /// The new directory gets the data directory's owner, so that a later launcher that isn't root can write there.
-    private void createDirectoryOf(String name) throws IOException {
-        Path directory = data.resolve(directoryOf(name));
+    void createDirectory(String name) throws IOException {
+        Path directory = data.resolve(name);
         if (Files.notExists(directory)) {
             Files.createDirectories(directory);
             NoFollow.copyOwner(NoFollow.attributes(data.resolve(".")), directory);

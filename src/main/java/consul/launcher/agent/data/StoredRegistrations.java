@@ -57,12 +57,20 @@ public record StoredRegistrations(DataFiles files) {
             for (String name : namesIn(directory)) {
                 if (read(name) instanceof ObjectNode stored
                         && isOutdated.test(stored.path(TOKEN).asText())) {
+                    requireNoHandover();
                     files.rewrite(name, stored.put(TOKEN, "").toString());
                     changed++;
                 }
             }
         }
         return changed;
+    }
+
+    /// A rewritten file would look to [CheckCopies] as if Consul had already read it.
+    private void requireNoHandover() throws IOException {
+        if (new CheckCopies(files).exist()) {
+            throw new IOException("their checks are being handed over; reload again once the agent is ready");
+        }
     }
 
     /// Consul names each file by a hash. Others are temporary, or the directory of the checks' states.

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /// Keeps the instance's services in discovery when this launcher takes over from a running client.
 ///
@@ -34,7 +33,7 @@ final class CheckHandover {
 
     private static final String FILE = "launcher-checks.json";
 
-    /// Short, so that the checks are stored again before an application can deregister one.
+    /// Short, since a reload before the handover's end would read the definitions again.
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final LaunchPlan plan;
@@ -87,11 +86,12 @@ final class CheckHandover {
         List<String> arguments = plan.agentArguments();
         // Consul would give this token to a check of its configuration that has none.
         boolean replacesEmptyToken = ExplicitSettings.of(arguments).has("acl.tokens.config_file_service_registration");
-        Supplier<ConsulVersion> version = () -> ConsulVersion.askOrCurrent(context.runner());
+        // Consul deletes a check's file by the name that its own version would give it.
+        boolean namesByMd5 = ConsulVersion.askOrCurrent(context.runner()).isBefore(1, 11);
         return new StoredRegistrations(copies.files())
                 .checksOfServices().stream()
                         .filter(check -> !replacesEmptyToken || !check.token().isEmpty())
-                        .filter(check -> !check.isNamedByMd5() || version.get().isBefore(1, 11))
+                        .filter(check -> check.isNamedByMd5() == namesByMd5)
                         .toList();
     }
 

@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.MetadataSettings;
@@ -95,6 +96,7 @@ final class Takeover {
         if (!now.isBefore(statusesDue)) {
             statusesDue = now.plus(CHECKS_INTERVAL);
             running(plan).ifPresent(this::askForStatuses);
+            prefetchVersion();
         }
         if (inheritsServers(plan) && !now.isBefore(serversDue)) {
             serversDue = now.plus(SERVERS_INTERVAL);
@@ -111,6 +113,13 @@ final class Takeover {
         if (client.checkStatuses(CHECKS_TIMEOUT) instanceof ApiAnswer.Ok(Map<String, String> current)) {
             statuses = current;
             statusesExpire = context.clock().instant().plus(STATUS_LIFETIME);
+        }
+    }
+
+    /// The [CheckHandover] needs Consul's version, which the runner remembers.
+    private void prefetchVersion() {
+        if (!statuses.isEmpty()) {
+            var _ = ConsulVersion.ask(context.runner());
         }
     }
 

@@ -1,9 +1,13 @@
 package consul.launcher.agent.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.json.Json;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +38,7 @@ final class CheckCopiesTest {
     void syncsAllCopiesAtOnce() throws IOException {
         copies.keep(checks);
 
-        assertEquals(List.of("launcher 50"), files.syncs);
+        assertEquals(List.of("state 50", "launcher 100"), files.syncs);
     }
 
     @Test
@@ -48,7 +52,7 @@ final class CheckCopiesTest {
 
         copies.putBack();
 
-        assertEquals(List.of("checks 50", "launcher 0"), files.syncs);
+        assertEquals(List.of("checks 51", "launcher 0"), files.syncs);
     }
 
     /// A killed launcher may have linked them without a sync.
@@ -59,7 +63,7 @@ final class CheckCopiesTest {
 
         copies.putBack();
 
-        assertEquals(List.of("checks 50", "launcher 0"), files.syncs);
+        assertEquals(List.of("checks 51", "launcher 0"), files.syncs);
     }
 
     @Test
@@ -67,6 +71,72 @@ final class CheckCopiesTest {
         copies.putBack();
 
         assertEquals(List.of(), files.syncs);
+    }
+
+    @Test
+    void withdrawsACheckWhoseDeregistrationEndsWhileItIsStored() throws IOException {
+        Path mark = data.resolve("checks/state/a0");
+        copies.keep(checks);
+        Files.delete(original(checks.getFirst()));
+        var deregistering = new DataFiles(data) {
+            @Override
+            void sync(HeldDirectory directory) throws IOException {
+                Files.deleteIfExists(mark);
+            }
+        };
+
+        new CheckCopies(deregistering).putBack();
+
+        assertFalse(Files.exists(original(checks.getFirst())));
+    }
+
+    /// As after a power failure before the sync.
+    @Test
+    void keepsAnOriginalWhoseMarkIsLost() throws IOException {
+        copies.keep(checks);
+        Files.delete(data.resolve("checks/state/a0"));
+
+        copies.putBack();
+
+        assertEquals("stored", Files.readString(original(checks.getFirst())));
+    }
+
+    @Test
+    void followsNoLinkToTheStatesAndStoresChecksWithoutMarks(@TempDir Path elsewhere) throws IOException {
+        Files.createSymbolicLink(data.resolve("checks/state"), elsewhere);
+        copies.keep(checks);
+        assertEquals(List.of(), Unchecked.list(elsewhere));
+        Files.delete(original(checks.getFirst()));
+
+        copies.putBack();
+
+        assertEquals("stored", Files.readString(original(checks.getFirst())));
+    }
+
+    @Test
+    void removesTheMarksOfAHandoverThatAnOlderReleaseHasFinished() throws IOException {
+        copies.keep(checks);
+        for (StoredCheck check : checks) {
+            Files.delete(data.resolve("launcher/check-" + check.file()));
+        }
+
+        copies.putBack();
+
+        assertEquals(List.of(), Unchecked.list(data.resolve("launcher")));
+        assertEquals(List.of(), Unchecked.list(data.resolve("checks/state")));
+    }
+
+    @Test
+    void aNewDefaultTokenDoesNotEndTheHandoverEarly() throws IOException {
+        copies.keep(checks);
+        Files.writeString(original(checks.getFirst()), "{\"Token\": \"former\"}");
+        for (StoredCheck check : checks.subList(1, checks.size())) {
+            Files.delete(original(check));
+        }
+
+        assertThrows(IOException.class, () -> new StoredRegistrations(files).removeTokens("former"::equals));
+
+        assertFalse(copies.areOriginalsGone());
     }
 
     private Path original(StoredCheck check) {
