@@ -55,7 +55,10 @@ public record RaftLogCompleteness(
 
     /// Adds a contact at which the leader's log couldn't be read.
     RaftLogCompleteness after(Contact now, RaftStats own) {
-        return new RaftLogCompleteness(now, awaited, complete, hasCaughtUp).reaching(own);
+        // A log that has gone on into a later term never shows the awaited end.
+        Optional<LogEnd> reachable =
+                awaited.filter(end -> own.lastTerm() <= end.log().lastTerm());
+        return new RaftLogCompleteness(now, reachable, complete, hasCaughtUp).reaching(own);
     }
 
     /// @param leaders the leader's log, read after the time `asked` and before the local log

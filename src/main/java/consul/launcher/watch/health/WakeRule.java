@@ -132,10 +132,11 @@ public record WakeRule(AgentProfile agent, AgentState agentState) {
         return when(mustSearch && agentState.isLeaderlessFor(delay), Cause.NO_LEADER, agentState.leader());
     }
 
-    /// Only after a leader was lost. Before the first leader, Consul's own retry-join is assumed to be trying the same
-    /// names.
+    /// Consul's own retry-join tries the same names until its first join, which needs no leader.
     private Optional<Need> rejoinByName() {
-        return agentState.leader().state() == Leader.LOST ? rejoin() : Optional.empty();
+        boolean knowsServers = !agentState.servers().state().members().isEmpty();
+        boolean hasJoined = knowsServers || agentState.leader().state() == Leader.LOST;
+        return hasJoined ? rejoin() : Optional.empty();
     }
 
     /// With a leader, the operator must record the servers' instances while those servers are alive, and close the

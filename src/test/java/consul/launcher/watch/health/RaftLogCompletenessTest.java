@@ -1,6 +1,7 @@
 package consul.launcher.watch.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.RaftStats;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -64,6 +66,19 @@ class RaftLogCompletenessTest {
         var leaders = new RaftLogCompleteness.LogEnd(logUpTo(end[2], end[3]), START, true);
 
         assertEquals(reaches, leaders.isReachedBy(logUpTo(end[0], end[1])));
+    }
+
+    @Test
+    void stopsWaitingForAnEndThatItsLogHasPassedIntoALaterTerm() {
+        var first = new RaftLogCompleteness.Contact("a", START);
+        var second = new RaftLogCompleteness.Contact("b", START.plusSeconds(5));
+
+        RaftLogCompleteness log = RaftLogCompleteness.atStart(Optional.empty())
+                .after(first, logUpTo(2, 5), logUpTo(2, 900), START)
+                .after(second, logUpTo(3, 901));
+
+        assertFalse(log.isBehind(second.at()));
+        assertEquals(Optional.empty(), log.complete());
     }
 
     private static RaftStats logUpTo(long term, long index) {

@@ -131,8 +131,15 @@ final class WakeRuleTest {
     }
 
     @Test
-    void rejoinsByNameOnlyAfterALeaderWasLost() {
+    void rejoinsByNameIfItHasJoinedServersThatNeverHadALeader() {
         servers = new Timed<>(alive(0), START);
+
+        assertNotNull(need(Duty.REJOIN_BY_NAME, AgentRole.CLIENT, Leader.NOT_YET, 60));
+    }
+
+    @Test
+    void leavesTheFirstJoinByNameToConsul() {
+        servers = new Timed<>(new Servers(true, Set.of(), Map.of()), START);
 
         assertNull(need(Duty.REJOIN_BY_NAME, AgentRole.CLIENT, Leader.NOT_YET, 60));
         assertEquals(new Need(Cause.NO_LEADER, START), need(Duty.REJOIN_BY_NAME, AgentRole.CLIENT, Leader.LOST, 60));
