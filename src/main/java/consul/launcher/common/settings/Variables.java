@@ -212,7 +212,7 @@ public final class Variables {
     public static final Variable<Boolean> CONSUL_STALE_LOOKUPS = declare(
                     "CONSUL_STALE_LOOKUPS", ValueTypes.BOOLEAN, Part.AGENT)
             .byDefault("false")
-            .meaning("`true`: [lookups go on](availability.md#lookups) while servers are stopped or lost")
+            .meaning("`true`: [lookups go on](availability.md#lookups) while servers are away, but can be outdated")
             .ifWrong(CONSULS_DEFAULT)
             .addTo(ALL);
 
