@@ -111,6 +111,19 @@ final class CheckHandoverConsulIT extends WithStandby {
     }
 
     @Test
+    void aHandoverEndsIfAnotherVersionOfConsulHasNamedACheck() throws IOException {
+        LocalAgent first = startCluster();
+        register(first, "web", noted("old"));
+        Path file = storedChecks(first).keySet().iterator().next();
+        boolean isMd5 = file.getFileName().toString().length() == 32;
+        Files.move(file, file.resolveSibling("a".repeat(isMd5 ? 64 : 32)));
+
+        LocalAgent standby = takeOver(first);
+
+        assertEquals(Map.of("web", "old"), notes(standby));
+    }
+
+    @Test
     void aServiceThatIsRegisteredAgainAsTheApiOpensCostsNoCheckAtALaterReload() {
         LocalAgent standby = pausedHandoverOf("again", "removed", "sick");
 
