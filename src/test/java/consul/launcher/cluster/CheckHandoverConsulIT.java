@@ -110,13 +110,17 @@ final class CheckHandoverConsulIT extends WithStandby {
         assertEquals(Set.of("header", "body"), statuses(standby).keySet());
     }
 
-    @Test
-    void aHandoverEndsIfAnotherVersionOfConsulHasNamedACheck() throws IOException {
+    @ParameterizedTest(name = "it has both names: {0}")
+    @ValueSource(booleans = {false, true})
+    void aHandoverEndsIfAnotherVersionOfConsulHasNamedACheck(boolean hasBoth) throws IOException {
         LocalAgent first = startCluster();
         register(first, "web", noted("old"));
         Path file = storedChecks(first).keySet().iterator().next();
         boolean isMd5 = file.getFileName().toString().length() == 32;
-        Files.move(file, file.resolveSibling("a".repeat(isMd5 ? 64 : 32)));
+        Files.copy(file, file.resolveSibling("0".repeat(isMd5 ? 64 : 32)));
+        if (!hasBoth) {
+            Files.delete(file);
+        }
 
         LocalAgent standby = takeOver(first);
 

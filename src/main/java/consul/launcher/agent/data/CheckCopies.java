@@ -28,10 +28,14 @@ public record CheckCopies(DataFiles files) {
         files.createDirectory(COPIES);
         try (HeldDirectory originals = files.openDirectory(ORIGINALS);
                 HeldDirectory copies = files.openDirectory(COPIES)) {
+            // All copies come first, since a full disk may have no room for the marks.
+            for (StoredCheck check : checks) {
+                new CheckCopy(check.file(), originals, /* states= */ null, copies).create();
+            }
             createStates(originals.path());
             try (HeldDirectory states = openStates(originals)) {
                 for (StoredCheck check : checks) {
-                    new CheckCopy(check.file(), originals, states, copies).create();
+                    new CheckCopy(check.file(), originals, states, copies).tryMark();
                 }
                 if (states != null) {
                     files.sync(states);
@@ -112,7 +116,7 @@ public record CheckCopies(DataFiles files) {
         try {
             Files.deleteIfExists(partial);
             Files.createDirectory(partial);
-            NoFollow.copyOwner(NoFollow.attributes(parent), partial);
+            NoFollow.copyAttributes(NoFollow.attributes(parent), partial);
             if (NoFollow.uid(partial) == NoFollow.uid(parent)) {
                 Files.move(partial, states);
             }

@@ -47,6 +47,9 @@ final class CheckCopy {
 
     void create() throws IOException {
         Files.createLink(copy, original);
+    }
+
+    void tryMark() {
         if (mark == null) {
             return;
         }

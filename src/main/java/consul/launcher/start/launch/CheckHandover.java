@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Keeps the instance's services in discovery when this launcher takes over from a running client.
 ///
@@ -55,14 +57,15 @@ final class CheckHandover {
     /// Call before Consul starts.
     ///
     /// @param statuses by the check's id, as the previous agent has just reported them
-    void begin(Map<String, String> statuses) {
+    /// @param version of the Consul to start, if it is known
+    void begin(Map<String, String> statuses, Optional<ConsulVersion> version) {
         if (statuses.isEmpty() || !plan.has(Safeguard.CHECK_HANDOVER)) {
             return;
         }
         try {
             List<StoredCheck> checks = new ArrayList<>();
             Map<String, ObjectNode> definitions = new TreeMap<>();
-            for (StoredCheck check : candidates()) {
+            for (StoredCheck check : candidates(version)) {
                 Optional<ObjectNode> definition =
                         Optional.ofNullable(statuses.get(check.id())).flatMap(check::definition);
                 if (definition.isPresent()) {
@@ -82,17 +85,30 @@ final class CheckHandover {
     }
 
     /// The stored checks that behave the same if the configuration defines them.
-    private List<StoredCheck> candidates() throws IOException {
+    private List<StoredCheck> candidates(Optional<ConsulVersion> version) throws IOException {
         List<String> arguments = plan.agentArguments();
         // Consul would give this token to a check of its configuration that has none.
         boolean replacesEmptyToken = ExplicitSettings.of(arguments).has("acl.tokens.config_file_service_registration");
-        // Consul deletes a check's file by the name that its own version would give it.
-        boolean namesByMd5 = ConsulVersion.askOrCurrent(context.runner()).isBefore(1, 11);
-        return new StoredRegistrations(copies.files())
-                .checksOfServices().stream()
-                        .filter(check -> !replacesEmptyToken || !check.token().isEmpty())
-                        .filter(check -> check.isNamedByMd5() == namesByMd5)
-                        .toList();
+        List<StoredCheck> stored = new StoredRegistrations(copies.files()).checksOfServices();
+        return deletedByConsul(stored, version).stream()
+                .filter(check -> !replacesEmptyToken || !check.token().isEmpty())
+                .toList();
+    }
+
+    /// Consul deletes a check's file by the name that its own version would give it. After a downgrade a check can
+    /// have both names, and Consul exits if it has deleted one that it has yet to read.
+    private List<StoredCheck> deletedByConsul(List<StoredCheck> stored, Optional<ConsulVersion> known) {
+        // Asking takes time without an agent, so it needs a sign of an old Consul.
+        boolean hasMd5Names = stored.stream().anyMatch(StoredCheck::isNamedByMd5);
+        Optional<ConsulVersion> version = hasMd5Names ? ConsulVersion.ask(context.runner()) : known;
+        boolean namesByMd5 = version.filter(found -> found.isBefore(1, 11)).isPresent();
+        Set<String> withOtherName = stored.stream()
+                .filter(check -> check.isNamedByMd5() != namesByMd5)
+                .map(StoredCheck::id)
+                .collect(Collectors.toSet());
+        return stored.stream()
+                .filter(check -> !withOtherName.contains(check.id()))
+                .toList();
     }
 
     private void define(Map<String, ObjectNode> definitions) throws IOException {

@@ -155,7 +155,7 @@ public final class RunCommand {
 
     private int superviseWithChecks(LaunchPlan plan, ConsulProcess consul, SupervisorListener watch) {
         var checks = new CheckHandover(plan, context);
-        checks.begin(takeover.checkStatuses());
+        checks.begin(takeover.checkStatuses(), takeover.consulVersion());
         int exitCode = supervise(plan, consul, watch);
         checks.finish();
         return exitCode;

@@ -17,6 +17,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.PassedServers;
+import consul.launcher.start.plan.VersionPrefetch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ final class Takeover {
     private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
 
     private @Nullable ConsulClient running;
+    private @Nullable VersionPrefetch version;
     private Optional<PassedServers> servers = Optional.empty();
     private Instant serversExpire = Instant.MIN;
     private Instant serversDue = Instant.MIN;
@@ -87,6 +89,11 @@ final class Takeover {
         return context.clock().instant().isBefore(statusesExpire) ? statuses : Map.of();
     }
 
+    /// That of the Consul to start, if it was learned during the wait.
+    Optional<ConsulVersion> consulVersion() {
+        return Optional.ofNullable(version).flatMap(VersionPrefetch::answer);
+    }
+
     /// Asks the running client for what is due.
     void poll(LaunchPlan plan) {
         if (!plan.role().equals(Optional.of(AgentRole.CLIENT))) {
@@ -116,10 +123,9 @@ final class Takeover {
         }
     }
 
-    /// The [CheckHandover] needs Consul's version, which the runner remembers.
     private void prefetchVersion() {
-        if (!statuses.isEmpty()) {
-            var _ = ConsulVersion.ask(context.runner());
+        if (version == null && !statuses.isEmpty()) {
+            version = VersionPrefetch.start(context);
         }
     }
 

@@ -8,6 +8,7 @@ import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.start.context.LauncherContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Runs `consul version` on another thread while a launch is planned, since it takes a sixth of a start. The context's
 /// runner keeps the answer for the planner.
@@ -19,6 +20,7 @@ public final class VersionPrefetch implements AutoCloseable {
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
 
     private final Thread thread;
+    private volatile Optional<ConsulVersion> answer = Optional.empty();
 
     private VersionPrefetch(LauncherContext context) {
         this.thread = Thread.ofPlatform().daemon().name("version").unstarted(() -> ask(context));
@@ -26,15 +28,22 @@ public final class VersionPrefetch implements AutoCloseable {
 
     /// @param arguments the container's arguments
     public static VersionPrefetch start(List<String> arguments, LauncherContext context) {
+        return willBeAsked(arguments, context.settings()) ? start(context) : new VersionPrefetch(context);
+    }
+
+    public static VersionPrefetch start(LauncherContext context) {
         var prefetch = new VersionPrefetch(context);
         try {
-            if (willBeAsked(arguments, context.settings())) {
-                prefetch.thread.start();
-            }
+            prefetch.thread.start();
         } catch (OutOfMemoryError e) {
             // The limit on threads is reached. The planner runs the command itself.
         }
         return prefetch;
+    }
+
+    /// Empty while the command runs, and if it has failed.
+    public Optional<ConsulVersion> answer() {
+        return answer;
     }
 
     /// A guess, made before Consul's configuration is read. A wrong guess only costs time.
@@ -52,9 +61,9 @@ public final class VersionPrefetch implements AutoCloseable {
                 || TlsPlanner.isAskedFor(settings.environment());
     }
 
-    private static void ask(LauncherContext context) {
+    private void ask(LauncherContext context) {
         try {
-            var _ = ConsulVersion.ask(context.runner());
+            answer = ConsulVersion.ask(context.runner());
         } catch (RuntimeException | Error e) {
             // The planner gets the same failure or asks again.
         }

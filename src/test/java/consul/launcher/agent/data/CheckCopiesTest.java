@@ -11,6 +11,7 @@ import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,26 @@ final class CheckCopiesTest {
         new CheckCopies(deregistering).putBack();
 
         assertFalse(Files.exists(original(checks.getFirst())));
+    }
+
+    /// Consul's user may have access only by the mode.
+    @Test
+    void givesTheDirectoryOfTheStatesTheModeOfItsParent() throws IOException {
+        var mode = PosixFilePermissions.fromString("rwxrwxrwx");
+        Files.setPosixFilePermissions(data.resolve("checks"), mode);
+
+        copies.keep(checks);
+
+        assertEquals(mode, Files.getPosixFilePermissions(data.resolve("checks/state")));
+    }
+
+    @Test
+    void spendsNoRoomOnAMarkUntilEachCheckHasItsCopy() throws IOException {
+        Files.delete(original(checks.getLast()));
+
+        assertThrows(IOException.class, () -> copies.keep(checks));
+
+        assertFalse(Files.exists(data.resolve("launcher/marked-a0")));
     }
 
     /// As after a power failure before the sync.
