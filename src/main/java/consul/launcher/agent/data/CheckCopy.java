@@ -49,7 +49,7 @@ final class CheckCopy {
         Files.createLink(copy, original);
     }
 
-    void tryMark() {
+    void tryMark() throws IOException {
         if (mark == null) {
             return;
         }
@@ -60,6 +60,9 @@ final class CheckCopy {
             Files.createLink(marked, copy);
         } catch (IOException e) {
             // As on a full disk. The copy works without the mark.
+            if (isSameFile(mark, copy)) {
+                Files.delete(mark);
+            }
         }
     }
 

@@ -74,8 +74,11 @@ final class CheckHandover {
                 }
             }
             if (!definitions.isEmpty()) {
-                copies.keep(checks);
+                // The definitions come first, so that no mark takes their room on a full disk.
                 define(definitions);
+                copies.keep(checks);
+                log.info("these checks keep their status until they run: " + definitions.keySet());
+                Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
             }
         } catch (IOException e) {
             log.warn("checks are critical until they run, since their status can't be passed to Consul: "
@@ -115,8 +118,6 @@ final class CheckHandover {
         ObjectNode configuration = Json.newObject();
         configuration.putArray("checks").addAll(definitions.values());
         ConfigFile.writeSecret(file, configuration.toString(), plan.invocation().privileges());
-        log.info("these checks keep their status until they run: " + definitions.keySet());
-        Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
     }
 
     private void finishOnceRead() {
