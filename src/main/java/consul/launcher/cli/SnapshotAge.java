@@ -66,7 +66,7 @@ record SnapshotAge(AgentSetup agent, Path data, Instant now) {
     private String remedy() {
         String trouble = trouble();
         return trouble.isEmpty()
-                ? "look at the log of the leader's launcher, which takes them, or try consul-launcher snapshot save"
+                ? "look at the log of the leader's launcher, which takes them, or try 'consul-launcher snapshot save'"
                 : trouble;
     }
 

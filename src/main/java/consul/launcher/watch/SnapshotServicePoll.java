@@ -15,7 +15,7 @@ import java.util.Optional;
 final class SnapshotServicePoll {
 
     private static final String NO_ROUND =
-            "no round of snapshots has ended on this leader: see its log, and consul-launcher doctor";
+            "no round of snapshots has ended on this leader: see its log, and 'consul-launcher doctor'";
 
     /// Consul logs each refused request as an error.
     private static final int MAX_SKIPPED_POLLS = 10;

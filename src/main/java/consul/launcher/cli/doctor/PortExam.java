@@ -36,7 +36,7 @@ public record PortExam(ContainerSettings container, DoctorReport report) {
             report.problem(
                     "ports",
                     "in use: " + String.join(", ", taken),
-                    "find out who listens there (ss -lntup on the host), often another Consul, and stop it");
+                    "find out who listens there ('ss -lntup' on the host), often another Consul, and stop it");
         }
     }
 

@@ -27,8 +27,8 @@ final class RenamedServers {
                 problems.add(new Problem(
                         currentName + " is still listed under its former name " + member.name()
                                 + ", so it can lose its vote",
-                        "run consul force-leave -prune " + member.name()
-                                + ", and stop no server until all are voters"));
+                        "run 'consul force-leave -prune " + member.name()
+                                + "', and stop no server until all are voters"));
             }
         }
         return problems;

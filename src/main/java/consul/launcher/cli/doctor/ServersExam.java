@@ -27,7 +27,7 @@ record ServersExam(List<Member> servers, DoctorReport report) {
             report.problem(
                     "servers",
                     "only " + alive + " of " + (alive + missing) + " are alive",
-                    "consul-launcher status shows them; see " + Docs.runbook("no-tolerance"));
+                    "'consul-launcher status' shows them; see " + Docs.runbook("no-tolerance"));
         }
     }
 

@@ -2,6 +2,7 @@ package consul.launcher.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// One row of output: some cells, and then a text that is wrapped in its own column.
 ///
@@ -12,6 +13,11 @@ public final class Row {
     private static final int NARROWEST_TEXT = 20;
 
     private static final int INDENT_ON_NEXT_LINE = 4;
+
+    /// Messages put a command into single quotes, at a line's start, or behind a colon. An apostrophe follows a letter,
+    /// and so begins no quotation.
+    private static final Pattern COMMAND =
+            Pattern.compile("(?<!\\w)'[^']*'(?!\\w)|(?<=^|: )consul(?:-launcher)? [^,;]*");
 
     private final Terminal terminal;
     private final StringBuilder cells = new StringBuilder();
@@ -50,7 +56,7 @@ public final class Row {
         int start = isCramped ? INDENT_ON_NEXT_LINE : column;
         StringBuilder lines = new StringBuilder();
         for (String line : wrap(text, terminal.width() - start)) {
-            // A long path moves to the left, so that the terminal doesn't cut it.
+            // A long path or command moves to the left, so that the terminal doesn't cut it.
             int indent = Math.clamp(terminal.width() - (long) line.length(), 0, start);
             lines.append(lines.isEmpty() ? upTo(indent) : " ".repeat(indent));
             lines.append(terminal.paint(line, tone)).append('\n');
@@ -75,20 +81,22 @@ public final class Row {
         return text(what, Tone.PLAIN) + below.text(remedy, Tone.PLAIN);
     }
 
-    /// Breaks only at spaces, so a word that is longer than `room` stays whole.
+    /// Breaks only at spaces outside of commands. So a word or a command stays whole, even if it exceeds `room`.
     private static List<String> wrap(String text, int room) {
+        String breaks = COMMAND.matcher(text)
+                .replaceAll(command -> "x".repeat(command.group().length()));
         List<String> lines = new ArrayList<>();
-        String rest = text;
-        while (rest.length() > room) {
-            int lastThatFits = rest.lastIndexOf(' ', room);
-            int space = lastThatFits > 0 ? lastThatFits : rest.indexOf(' ', 1);
+        int start = 0;
+        while (text.length() - start > room) {
+            int lastThatFits = breaks.lastIndexOf(' ', start + room);
+            int space = lastThatFits > start ? lastThatFits : breaks.indexOf(' ', start + 1);
             if (space < 0) {
                 break;
             }
-            lines.add(rest.substring(0, space));
-            rest = rest.substring(space + 1);
+            lines.add(text.substring(start, space));
+            start = space + 1;
         }
-        lines.add(rest);
+        lines.add(text.substring(start));
         return lines;
     }
 }

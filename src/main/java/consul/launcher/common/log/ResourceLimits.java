@@ -28,13 +28,13 @@ public final class ResourceLimits {
             String message = String.valueOf(cause.getMessage());
             if (EMFILE.stream().anyMatch(message::contains)) {
                 return Optional.of(
-                        "the limit on open files is reached: raise it (ulimit -n, or the container's ulimits)");
+                        "the limit on open files is reached: raise it ('ulimit -n', or the container's ulimits)");
             }
             // EAGAIN of fork(2), in both forms that the JDK has for it.
             if (message.contains("unable to create native thread")
                     || message.contains("error=11,")
                     || message.contains("error: 11 ")) {
-                return Optional.of("the limit on processes and threads is reached: raise it (ulimit -u, or the"
+                return Optional.of("the limit on processes and threads is reached: raise it ('ulimit -u', or the"
                         + " container's limit on pids)");
             }
             if (message.contains("No space left on device") || EDQUOT.stream().anyMatch(message::contains)) {

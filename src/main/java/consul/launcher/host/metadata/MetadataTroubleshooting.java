@@ -13,11 +13,9 @@ import java.util.Set;
 /// @param wanted what metadata was asked for
 record MetadataTroubleshooting(MetadataSettings settings, NetworkMode networkMode, Set<IdentityField> wanted) {
 
-    private static final String OPTIONS = "aws ec2 modify-instance-metadata-options --instance-id i-… ";
-
     private static final String HOP_LIMIT =
-            "in a container that isn't on the host's network, the instance's hop limit of 1 drops the token: " + OPTIONS
-                    + "--http-put-response-hop-limit 2";
+            "in a container that isn't on the host's network, the instance's hop limit of 1 drops the token: "
+                    + command("--http-put-response-hop-limit 2");
 
     private static final String BLOCKED =
             "ECS_AWSVPC_BLOCK_IMDS=true in /etc/ecs/ecs.config blocks EC2 metadata for awsvpc tasks: remove it";
@@ -26,7 +24,7 @@ record MetadataTroubleshooting(MetadataSettings settings, NetworkMode networkMod
             "on an IPv6-only instance: set " + Variables.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE + "=IPv6";
 
     private static final String IPV6_ENABLED =
-            "EC2 answers at its IPv6 address only if that is enabled: " + OPTIONS + "--http-protocol-ipv6 enabled";
+            "EC2 answers at its IPv6 address only if that is enabled: " + command("--http-protocol-ipv6 enabled");
 
     /// @param last the response that ended the lookup
     List<String> ec2(MetadataResponse last) {
@@ -84,7 +82,7 @@ record MetadataTroubleshooting(MetadataSettings settings, NetworkMode networkMod
                     + "=true forbids version 1: remove that variable");
         }
         if (status == 403) {
-            remedies.add("EC2 metadata is turned off for this instance: " + OPTIONS + "--http-endpoint enabled");
+            remedies.add("EC2 metadata is turned off for this instance: " + command("--http-endpoint enabled"));
         } else if (status == 401) {
             remedies.add("the service requires a session token that this container can't get or send: remove any proxy"
                     + " or service mesh between the container and "
@@ -152,6 +150,10 @@ record MetadataTroubleshooting(MetadataSettings settings, NetworkMode networkMod
             remedy += "; the task's id becomes the node's name";
         }
         remedies.add(remedy);
+    }
+
+    private static String command(String option) {
+        return "'aws ec2 modify-instance-metadata-options --instance-id i-… " + option + "'";
     }
 
     private boolean isInEcs() {

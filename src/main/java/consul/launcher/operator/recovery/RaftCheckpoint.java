@@ -84,8 +84,8 @@ final class RaftCheckpoint {
         String warning = "Consul took no snapshot for this recovery (" + why + "). If a value near"
                 + " 512 KiB is in its raft log, Consul dies of the plan and is started again with its old state";
         if (outcome instanceof ApiAnswer.Denied) {
-            warning += ". To prevent that, give the launcher a management token, or run consul snapshot save -stale"
-                    + " FILE on this server with one before the plan is applied";
+            warning += ". To prevent that, give the launcher a management token, or run 'consul snapshot save -stale"
+                    + " FILE' on this server with one before the plan is applied";
         }
         return "\n" + warning + "\n";
     }

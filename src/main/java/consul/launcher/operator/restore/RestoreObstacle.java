@@ -7,8 +7,8 @@ import consul.launcher.operator.task.Obstacle;
 public record RestoreObstacle(String what, String nextStep) implements Obstacle {
 
     public static final String RESTORE_LATEST =
-            "run consul-launcher snapshot restore latest, which erases all that this"
-                    + " cluster holds (consul snapshot save FILE makes a copy first)";
+            "run 'consul-launcher snapshot restore latest', which erases all that this"
+                    + " cluster holds ('consul snapshot save FILE' makes a copy first)";
 
     static final RestoreObstacle FOREIGN_DATACENTER = new RestoreObstacle(
             "the store has snapshots of another datacenter, {}",
@@ -51,7 +51,8 @@ public record RestoreObstacle(String what, String nextStep) implements Obstacle 
             "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own");
     static final RestoreObstacle DAMAGED = new RestoreObstacle(
             "the newest snapshot can't be verified: {}",
-            "restore an older one by hand: consul-launcher snapshot list, then snapshot restore NAME, which erases all that this cluster holds");
+            "restore an older one by hand: 'consul-launcher snapshot list', then"
+                    + " 'consul-launcher snapshot restore NAME', which erases all that this cluster holds");
     static final RestoreObstacle LOCKED =
             new RestoreObstacle("another server's launcher holds the lock for the restore", "");
 }

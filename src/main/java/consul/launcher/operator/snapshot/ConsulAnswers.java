@@ -28,7 +28,7 @@ public final class ConsulAnswers {
                 && AWAITS_WRITE.stream().anyMatch(refused.text()::contains)) {
             throw new SnapshotException(
                     "Consul takes no snapshot after a change of its servers, as by a recovery, until"
-                            + " something is written: try again in half a minute, or write any key first (consul kv put)");
+                            + " something is written: try again in half a minute, or write any key first ('consul kv put')");
         }
         String message = "Consul can't be asked " + what + ": " + answer.describe();
         if (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()) {

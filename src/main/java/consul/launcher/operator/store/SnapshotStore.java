@@ -57,7 +57,7 @@ public interface SnapshotStore {
             why = e.getMessage();
         }
         throw SnapshotException.damaged("snapshot " + name + " is damaged: " + why
-                + "; use an older one (consul-launcher snapshot list), and delete this one");
+                + "; use an older one ('consul-launcher snapshot list'), and delete this one");
     }
 
     void delete(StoredSnapshot snapshot) throws SnapshotException;

@@ -159,7 +159,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
             Optional<String> refusal = refusalToRead(data.resolve(name));
             if (refusal.isPresent()) {
                 diagnostics.warn(refusal.get() + ", so Consul won't start: give all of " + data
-                        + " to the user that it runs as (chown -R)");
+                        + " to the user that it runs as ('chown -R')");
                 return;
             }
         }

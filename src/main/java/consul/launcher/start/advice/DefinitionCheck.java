@@ -60,7 +60,7 @@ public final class DefinitionCheck {
         if (!explicit.unreadable().isEmpty()) {
             diagnostics.warn(String.join("; ", explicit.unreadable())
                     + ". So nothing that may be set there is derived from metadata or by default, such as -node,"
-                    + " -advertise and -client: correct it, or give those flags if consul validate accepts it");
+                    + " -advertise and -client: correct it, or give those flags if 'consul validate' accepts it");
         }
     }
 

@@ -66,7 +66,7 @@ public record PassedServers(
         }
         String why = obstacle.get().text();
         if (areMissing()) {
-            diagnostics.warn(why + ", and the launcher found no server either: see consul-launcher doctor");
+            diagnostics.warn(why + ", and the launcher found no server either: see 'consul-launcher doctor'");
         } else {
             diagnostics.note(why + ", so the launcher passes the addresses that it found");
         }

@@ -48,6 +48,6 @@ public record OwnInstance(Settings settings, Identity identity) {
                     + " unset CONSUL_METADATA and AWS_EC2_METADATA_DISABLED");
         }
         return EC2_INSTANCE.fails("it needs this server's EC2 instance, and EC2's metadata didn't answer at the start:"
-                + " on EC2, correct what consul-launcher doctor names, and restart this server");
+                + " on EC2, correct what 'consul-launcher doctor' names, and restart this server");
     }
 }

@@ -203,7 +203,8 @@ public final class ProtectionRules {
     }
 
     private Optional<String> unsupervised(Protection protection) {
-        String otherWay = protection == Protection.SNAPSHOTS ? ", or run consul-launcher snapshot save regularly" : "";
+        String otherWay =
+                protection == Protection.SNAPSHOTS ? ", or run 'consul-launcher snapshot save' regularly" : "";
         return switch (agent.start()) {
             case SUPERVISED -> Optional.empty();
             case EXEC -> Optional.of(IN_EXEC_MODE + ": use supervise" + otherWay);

@@ -17,7 +17,7 @@ public record Protections(Map<Protection, ProtectionState> states) {
     public static final Problem LOST_CLIENT = new Problem(
             "this client knows no server that is alive, and nothing searches for the servers again, so it is lost if"
                     + " they were replaced",
-            "once they run, restart this container, or run consul join ADDRESS; to prevent this, see \"Lost"
+            "once they run, restart this container, or run 'consul join ADDRESS'; to prevent this, see \"Lost"
                     + " servers\" in " + Docs.page("availability.md"));
 
     public Protections {

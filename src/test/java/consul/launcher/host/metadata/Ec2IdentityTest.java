@@ -475,7 +475,7 @@ final class Ec2IdentityTest {
                         Set.of(NODE_NAME))
                 .ec2(unreachable);
 
-        assertTrue(remedies.getLast().endsWith(remedy), remedies::toString);
+        assertTrue(remedies.getLast().contains(remedy), remedies::toString);
         assertTrue(remedies.get(1).contains("reach " + endpoint + ":"), remedies::toString);
     }
 
