@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.CachedLookup;
 import consul.launcher.agent.api.CachedLookup.Outcome;
 import consul.launcher.agent.api.ConsulClient;
@@ -15,19 +16,23 @@ import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/// Makes the [AgentObservation] for `ready`, `wait` and `health`. Facts that only a supervising launcher knows are read
-/// from that launcher's files.
+/// Makes the [AgentObservation] for `ready` and the other commands. Facts that only a supervising launcher knows are
+/// read from that launcher's files.
 record AgentObserver(LauncherContext context, ConsulClient agent) {
 
     /// @param tokenPatience see [RestoreService#find]
     AgentObservation take(Duration tokenPatience) {
-        AgentObservation seen = AgentObservation.of(agent.leader())
+        return take(agent.leader(), tokenPatience);
+    }
+
+    /// For a caller that has asked the agent for its leader.
+    AgentObservation take(ApiAnswer<String> leader, Duration tokenPatience) {
+        AgentObservation seen = AgentObservation.of(leader)
                 .withRestorePending(isMarkedForRestore())
                 .withFault(faultOfServer());
         if (Readiness.obstacle(seen).isPresent()) {
@@ -60,18 +65,10 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
     }
 
     private Optional<AgentCondition> faultOfServer() {
-        return HealthFile.read(context.settings().container().dataDirectory().value())
-                .filter(saved -> saved.owner().isAlive(context.proc()))
-                .map(saved -> saved.health().condition().state())
-                .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.LOG_DIVERGED, AgentCondition.STUCK)::contains)
-                .filter(_ -> !isUnsupervised());
-    }
-
-    /// Without a launcher the file is only as new as the last call of `health`.
-    private boolean isUnsupervised() {
-        return AgentLocator.process(context)
-                .filter(process -> !process.isSupervised())
-                .isPresent();
+        return new SavedHealth(context)
+                .published()
+                .map(health -> health.condition().state())
+                .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.LOG_DIVERGED, AgentCondition.STUCK)::contains);
     }
 
     /// Ignores the mark in exec mode, where no launcher would ever remove it.

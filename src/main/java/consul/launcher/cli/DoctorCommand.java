@@ -29,6 +29,7 @@ import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.PassedServers;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
+import consul.launcher.watch.status.MissingVoters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,9 @@ final class DoctorCommand {
         }
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
+        }
+        if (words.isEmpty()) {
+            new OutageSurvey(context).ask().ifPresent(this::reportOutage);
         }
         // Each check must describe the same agent.
         List<List<String>> running =
@@ -89,11 +93,23 @@ final class DoctorCommand {
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
-        new AgentExam(settings, role, ec2.tagged(), protections, catalog, report)
+        new AgentExam(
+                        settings,
+                        role,
+                        new DiagnosisSurvey(context, role)::take,
+                        ec2.tagged(),
+                        protections,
+                        catalog,
+                        report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
         report.verdict();
         return report.exitCode();
+    }
+
+    /// Comes before all other rows, since their remedies may restart a server.
+    private void reportOutage(MissingVoters voters) {
+        report.problem("leader", "the agent knows no leader: " + voters.describe(), MissingVoters.REMEDY);
     }
 
     private List<String> agentArguments(List<String> words, List<List<String>> running) {
@@ -103,7 +119,9 @@ final class DoctorCommand {
         if (!running.isEmpty()) {
             return running.getFirst();
         }
-        report.skipped("arguments", "none given, and no agent runs here: for a server use doctor agent -server");
+        report.skipped(
+                "arguments",
+                "none given, and no agent runs here: for a server run 'consul-launcher doctor agent -server'");
         return List.of();
     }
 
@@ -162,6 +180,8 @@ final class DoctorCommand {
     private void checkPorts(LaunchPlanResult planned, List<List<String>> running) {
         if (!running.isEmpty()) {
             report.skipped("ports", "in use by the agent that runs here");
+        } else if (new DataExam(context, planned, report).isWaitingStandby()) {
+            report.skipped("ports", "in use by the client for which this standby waits");
         } else if (planned instanceof LaunchPlan plan) {
             new PortExam(context.settings().container(), report).run(plan);
         } else {

@@ -64,8 +64,8 @@ final class HealthCommand implements Callable<Integer> {
             return fail("not healthy: no agent runs in this container");
         }
 
-        HealthFile.Content saved = HealthFile.read(directory)
-                .filter(found -> found.owner().isAlive(context.proc()))
+        HealthFile.Content saved = new SavedHealth(context)
+                .read()
                 .orElse(new HealthFile.Content(
                         consul.get(), HealthCheck.starting(context.clock().instant())));
         AgentCondition condition = probe(agent.orElseThrow().arguments(), saved.health());

@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
@@ -17,6 +18,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.FaultFile;
+import consul.launcher.watch.status.MissingVoters;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -47,22 +49,31 @@ final class RecoveryConsole {
     private final LauncherContext context;
     private final LauncherFiles files;
     private final RecoveryStatusText status;
+    private final RecoveryText text;
 
     RecoveryConsole(LauncherContext context) {
         this.context = context;
         this.files = new LauncherFiles(AgentLocator.dataDirectory(context));
         this.status = new RecoveryStatusText(files, context.clock());
+        this.text = new RecoveryText(Terminal.of(context));
     }
 
     int status() {
-        return inDataDirectory(
-                () -> context.print(status.directory() + describe(OutageReport.read(files)) + snapshots()));
+        return inDataDirectory(() -> {
+            Optional<MissingVoters> missing = new OutageSurvey(context).ask();
+            Optional<OutageReport> report = OutageReport.read(files);
+            missing.ifPresent(voters -> context.print(text.outage(voters, report)));
+            boolean isUnreported =
+                    missing.isPresent() && report.isEmpty() && whyUnwatched().isEmpty();
+            print(isUnreported ? RecoveryStatusText.NO_REPORT_YET : describe(report));
+            return print("\n" + status.directory() + snapshots());
+        });
     }
 
     int plan() {
         return inDataDirectory(() -> {
             Optional<OutageReport> report = OutageReport.read(files);
-            context.print(describe(report));
+            print(describe(report));
             return report.flatMap(OutageReport::plan).isPresent() ? 0 : 1;
         });
     }
@@ -87,7 +98,7 @@ final class RecoveryConsole {
             throw failure("the plan is now " + plan + ", not " + wanted.hash()
                     + ": read it with consul-launcher recovery plan before you apply it");
         }
-        context.print(status.current(report));
+        print(status.current(report));
         if (plan.isEmpty()) {
             throw failure("there is no plan to apply");
         }
@@ -119,9 +130,9 @@ final class RecoveryConsole {
         String plan = wanted.hash();
         ApplyProgress result = orderUntilDecided(wanted);
         return switch (result.stage()) {
-            case VERIFIED -> context.print("plan " + plan + " is applied and verified\n");
+            case VERIFIED -> print("plan " + plan + " is applied and verified\n");
             case STARTED ->
-                context.print("plan " + plan
+                print("plan " + plan
                         + " is applied here; it is verified once a leader is elected, which needs the plan's"
                         + " voter: apply it there too\n");
             case ORDERED, ACCEPTED, FAILED -> throw failure("plan " + plan + " did not succeed: " + result.reason());
@@ -146,7 +157,7 @@ final class RecoveryConsole {
         Optional<String> reason = reasonToWait(end);
         while (reason.isPresent()) {
             if (printed.add(reason.get())) {
-                context.print(reason.get() + "\nwaiting up to " + LONGEST_WAIT.toMinutes() + " minutes for plan " + hash
+                print(reason.get() + "\nwaiting up to " + LONGEST_WAIT.toMinutes() + " minutes for plan " + hash
                         + " to come back\n");
             }
             Thread.sleep(POLL_INTERVAL);
@@ -163,8 +174,8 @@ final class RecoveryConsole {
 
     private void showProgress(ApplyProgress.Stage stage) {
         switch (stage) {
-            case ACCEPTED -> context.print("checking the plan again, and copying the raft directory\n");
-            case STARTED -> context.print("Consul was started with the plan; waiting for a leader\n");
+            case ACCEPTED -> print("checking the plan again, and copying the raft directory\n");
+            case STARTED -> print("Consul was started with the plan; waiting for a leader\n");
             case ORDERED, VERIFIED, FAILED -> {}
         }
     }
@@ -210,6 +221,10 @@ final class RecoveryConsole {
         String line = "snapshots       " + newest.get() + "\n";
         String trouble = age.trouble();
         return line.contains(trouble) ? line : line + "                " + trouble + "\n";
+    }
+
+    private int print(String lines) {
+        return context.print(text.wrapped(lines));
     }
 
     private int inDataDirectory(Work work) {

@@ -112,7 +112,8 @@ final class StatusSurvey {
                 hasFailed ? Optional.of(leader.describe()) : Optional.empty(),
                 isLeaderSilent ? Optional.of(nameOf(leaderAddress, answers)) : Optional.empty(),
                 late,
-                otherCluster.join());
+                otherCluster.join(),
+                hasLeader ? Optional.empty() : new OutageSurvey(context).in(answers));
     }
 
     private boolean mayWait() {

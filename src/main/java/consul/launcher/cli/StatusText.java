@@ -28,8 +28,16 @@ record StatusText(ClusterStatus status, Terminal terminal) {
 
     private record Column(String heading, int width, Function<ServerTable.Row, String> value) {}
 
+    /// In an outage, a terminal gets the findings first.
     String text() {
+        if (showsOutage()) {
+            return findings() + "\n" + servers() + "\n" + summary();
+        }
         return servers() + "\n" + summary() + "\n" + findings();
+    }
+
+    private boolean showsOutage() {
+        return !terminal.isPipe() && status.hasLeader().equals(Optional.of(false));
     }
 
     private String servers() {
@@ -59,7 +67,7 @@ record StatusText(ClusterStatus status, Terminal terminal) {
         columns.add(column("version", server -> shown(server.version())));
         columns.add(column("gossip", ServerTable.Row::state));
         columns.add(column("vote", server -> lower(server.vote())));
-        columns.add(column("lag", server -> shown(server.lag())));
+        columns.add(column(terminal.isPipe() ? "lag" : "lag (entries)", server -> shown(server.lag())));
         return columns;
     }
 
@@ -72,8 +80,11 @@ record StatusText(ClusterStatus status, Terminal terminal) {
         AlarmFacts facts = status.facts();
         Optional<String> clients =
                 status.clients().map(count -> count.alive() + " alive, " + count.failed() + " failed");
+        String survives = showsOutage()
+                ? "not known without a leader"
+                : tolerance(facts.failureTolerance(), status.survivesZone());
         return leader()
-                + fact("survives", tolerance(facts.failureTolerance(), status.survivesZone()), Tone.PLAIN)
+                + fact("survives", survives, Tone.PLAIN)
                 + fact("clients", shown(clients), Tone.PLAIN)
                 + protection(Protection.SNAPSHOTS)
                 + certificate()
@@ -105,17 +116,19 @@ record StatusText(ClusterStatus status, Terminal terminal) {
     }
 
     private String certificate() {
+        String none = terminal.isPipe() ? "none in CONSUL_TLS_CERT" : "CONSUL_TLS_CERT is not set, or not readable";
         return status.facts()
                 .certificateDays()
                 .map(days -> fact("certificate", days + " days left", Tone.PLAIN))
-                .orElse(fact("certificate", "none in CONSUL_TLS_CERT", Tone.FAINT));
+                .orElse(fact("certificate", none, Tone.FAINT));
     }
 
     /// The cause of a fault is among the findings.
     private String protection(Protection protection) {
         ProtectionState state = status.protections().of(protection);
         String line = terminal.isPipe() ? state.line() : state.explained().line();
-        String text = state.isNotWorking() ? "not working, see below" : line;
+        String where = showsOutage() ? "above" : "below";
+        String text = state.isNotWorking() ? "not working, see " + where : line;
         return fact(protection.label(), text, toneOf(state.kind()));
     }
 

@@ -9,7 +9,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.health.AgentObservation;
-import java.util.ArrayList;
+import consul.launcher.watch.status.MissingVoters;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -46,19 +46,14 @@ final class DeadVoterPoll {
         }
         if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)
                 && agent.self() instanceof ApiAnswer.Ok(AgentSelf self)) {
-            check(self.raftServers(), members);
+            check(self.voters(), members);
         }
     }
 
-    private void check(List<RaftServer> servers, List<Member> members) {
-        List<RaftServer> voters = servers.stream().filter(RaftServer::voter).toList();
-        List<String> missing = new ArrayList<>();
-        for (RaftServer voter : voters) {
-            if (!isAlive(voter, members)) {
-                missing.add(voter.address());
-            }
-        }
-        int alive = voters.size() - missing.size();
+    private void check(List<RaftServer> voters, List<Member> members) {
+        var found = new MissingVoters(voters, members);
+        List<String> missing = found.missing().stream().map(RaftServer::address).toList();
+        int alive = found.alive();
         if (missing.isEmpty() || Quorum.isReached(alive, voters.size())) {
             return;
         }
@@ -71,11 +66,5 @@ final class DeadVoterPoll {
                 + String.join(", ", missing) + ". Keep this server's data. The leader returns with the missing servers,"
                 + " or by a quorum recovery: see 'consul-launcher recovery status'"
                 + " and \"No leader: what to do\" in " + Docs.page("recovery.md"));
-    }
-
-    private static boolean isAlive(RaftServer voter, List<Member> members) {
-        return members.stream()
-                .filter(Member::isLiveServer)
-                .anyMatch(member -> member.id().orElse("").equals(voter.id()));
     }
 }

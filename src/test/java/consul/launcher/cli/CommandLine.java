@@ -12,7 +12,9 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.RecordedLog;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,6 +43,14 @@ public final class CommandLine {
     public int run(Path home, String typed, String command, String... words) {
         return new Launcher(context(home.resolve("proc"), home.resolve("etc"), typed))
                 .run(Stream.concat(Stream.of(command), Stream.of(words)).toList());
+    }
+
+    /// Makes stdout look like a terminal without colours.
+    void useTerminal(Path home, int width) throws IOException {
+        Path descriptors = Files.createDirectories(home.resolve("proc/self/fd"));
+        Files.createSymbolicLink(descriptors.resolve("1"), Path.of("/dev/pts/0"));
+        help = new CommandRunner.Result(0, "24 " + width);
+        variables.put("NO_COLOR", "1");
     }
 
     public LauncherContext context(Path proc, Path etc, String typed) {

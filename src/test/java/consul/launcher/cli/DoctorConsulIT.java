@@ -150,16 +150,41 @@ final class DoctorConsulIT {
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
             LocalAgent server = start(cluster, address);
             cluster.awaitFormed();
-            // As in another container, which doesn't see the agent's process.
-            var line = new CommandLine();
-            line.variables.putAll(server.environment());
-            Files.createDirectories(directory.resolve("proc/self"));
-            Files.copy(Path.of("/proc/self/status"), directory.resolve("proc/self/status"));
+            CommandLine line = inAnotherContainer(server);
 
             line.run(directory, "", "doctor");
 
             line.out.assertHas("is in use by another launcher (process ");
         }
+    }
+
+    @Test
+    void passesInAStandbyThatWaits() throws IOException {
+        String address = subnet.address(81);
+        variables.put("CONSUL_LEAVE", "never");
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
+            start(cluster, address);
+            var spec = LocalAgent.Spec.client("i-0ac00000000000082", subnet.address(82));
+            variables.put("CONSUL_HTTP_ADDR", spec.at(8500));
+            LocalAgent client = cluster.start(spec, variables);
+            LocalCluster.until(client::logTail, client::isReady);
+            CommandLine line = inAnotherContainer(client);
+            line.variables.put("CONSUL_STANDBY", "true");
+            line.variables.put("CONSUL_METADATA", "none");
+
+            assertEquals(0, line.run(directory, "", "doctor"), line.out::toString);
+
+            line.out.assertHas("so this standby waits");
+        }
+    }
+
+    /// A command line with the agent's variables, which doesn't see the agent's process.
+    private CommandLine inAnotherContainer(LocalAgent agent) throws IOException {
+        var line = new CommandLine();
+        line.variables.putAll(agent.environment());
+        Files.createDirectories(directory.resolve("proc/self"));
+        Files.copy(Path.of("/proc/self/status"), directory.resolve("proc/self/status"));
+        return line;
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
@@ -127,10 +126,7 @@ final class DoctorTest {
 
     @Test
     void foldsWhatIsMerelyOffOnATerminalButKeepsAnUnusualReason() throws IOException {
-        Path descriptors = Files.createDirectory(home.resolve("proc/self/fd"));
-        Files.createSymbolicLink(descriptors.resolve("1"), Path.of("/dev/pts/0"));
-        line.help = new CommandRunner.Result(0, "24 120");
-        variables.put("NO_COLOR", "1");
+        line.useTerminal(home, 120);
         variables.put("CONSUL_LAUNCHER_MODE", "exec");
 
         doctor();
@@ -355,7 +351,7 @@ final class DoctorTest {
     }
 
     @Test
-    void tellsThatTheHopLimitIsTooLow() {
+    void tellsThatTheHopLimitIsTooLow() throws IOException {
         Map<String, String> impatient = Map.of(
                 "CONSUL_METADATA", "ec2",
                 "AWS_EC2_METADATA_SERVICE_ENDPOINT", ec2.endpoint("127.0.0.1"),
@@ -368,6 +364,12 @@ final class DoctorTest {
         ec2.command("fault", "api=imds,status=401,times=-1");
         variables.put("AWS_REGION", "eu-central-1");
         assertProblem("metadata", "/latest/api/token", "--http-put-response-hop-limit 2");
+
+        line.out.clear();
+        line.useTerminal(home, 80);
+        doctor();
+        line.out.assertHas(
+                "aws ec2 modify-instance-metadata-options --instance-id i-… --http-put-response-hop-limit 2");
     }
 
     @Test
@@ -595,6 +597,13 @@ final class DoctorTest {
     void tellsThatTheAgentKnowsNoLeader() {
         answer("\"\"");
         assertProblem("leader", "the agent knows no leader", "consul members");
+    }
+
+    @Test
+    void namesTheGossipKeyIfTheAgentHasNotJoined() {
+        answer("\"\"");
+
+        assertProblem("leader", "hasn't joined", "gossip key (CONSUL_ENCRYPT)");
     }
 
     @Test

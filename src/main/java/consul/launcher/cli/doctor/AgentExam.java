@@ -21,9 +21,6 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
-import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.ConditionProbe;
-import consul.launcher.watch.health.Readiness;
 import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.ForeignServers;
@@ -34,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
@@ -42,6 +40,7 @@ import java.util.function.Supplier;
 public record AgentExam(
         Settings settings,
         AgentRole role,
+        Function<ConsulClient, AgentDiagnosis> diagnose,
         DescribeInstancesResult tagged,
         ProtectionExam protections,
         CatalogExam catalog,
@@ -49,18 +48,7 @@ public record AgentExam(
 
     /// Above the 7 s for which Consul holds a request while it looks for a leader, with time to spare on a busy
     /// machine.
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private static final String IF_LATE =
-            "it runs, and may only be busy: look at the machine's load, and ask again; restart it only if it hangs";
-
-    private static final String IF_CLOSED = "start it, and look at its log. If it listens elsewhere, set"
-            + " CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
-            + " and CONSUL_CLIENT_KEY";
-
-    private static final String IF_NO_LEADER = "run 'consul-launcher recovery status' on a server: it names the next"
-            + " step. If 'consul members' lists no other server, this agent hasn't joined: check the tag and the"
-            + " security group (TCP 8300, TCP and UDP 8301)";
+    public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// @param agents the arguments of each agent that the user may mean
     public void run(List<List<String>> agents) {
@@ -84,12 +72,9 @@ public record AgentExam(
     }
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
-        ApiAnswer<String> answer = agent.leader();
-        if (answer.toOptional().orElse("").isEmpty() && reportRefusedClient(agent)) {
-            return;
-        }
-        if (!(answer instanceof ApiAnswer.Ok(String leader))) {
-            report.problem("agent", answer.describe(), answer.isLate() ? IF_LATE : IF_CLOSED);
+        AgentDiagnosis diagnosis = diagnose.apply(agent);
+        if (!diagnosis.answers()) {
+            report.problem("agent", diagnosis.problem());
             report.skipped("leader", "not known without the agent");
             return;
         }
@@ -101,25 +86,12 @@ public record AgentExam(
         }
         Optional<ServerAnswers> answers = role == AgentRole.SERVER ? Optional.of(askServers(agent)) : Optional.empty();
         answers.ifPresent(found -> checkForeignServers(new ForeignServers(agent, found, new Deadline(TIMEOUT))));
-        if (leader.isEmpty() && role == AgentRole.CLIENT && servers.areAllLost() && !protections.isRejoinOn()) {
-            report.problem("leader", Protections.LOST_CLIENT);
+        if (!diagnosis.reachesLeader()) {
+            reportMissingLeader(diagnosis, servers);
             return;
         }
-        if (leader.isEmpty()) {
-            report.problem("leader", "the agent knows no leader", IF_NO_LEADER);
-            return;
-        }
-        Optional<String> outOfReach =
-                Readiness.problem(AgentObservation.of(answer).withLeaderRead(agent.readFromLeader(TIMEOUT)));
-        if (outOfReach.isPresent()) {
-            report.problem(
-                    "leader",
-                    outOfReach.get(),
-                    "see whether 'consul members' shows the leader alive (gossip key, TCP and UDP 8301) and TCP"
-                            + " 8300 is open to it; if so, see " + Docs.runbook("hung-leader"));
-            return;
-        }
-        report.ok("leader", leader);
+        report.ok("leader", diagnosis.patient().knownLeader().orElseThrow());
+        reportHealth(diagnosis);
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
             var probe = new StallProbe(agent, dataDirectory(arguments));
@@ -165,23 +137,25 @@ public record AgentExam(
         }
     }
 
-    /// Reports a client that the servers refuse. Such a client retries each request for 7 s, and so seems to hang.
-    ///
-    /// @return whether this is such a client
-    private boolean reportRefusedClient(ConsulClient agent) {
-        if (role != AgentRole.CLIENT) {
-            return false;
+    private void reportMissingLeader(AgentDiagnosis diagnosis, ServersExam servers) {
+        boolean hasOwnCause = diagnosis.isRefused() || diagnosis.condition() == AgentCondition.CUT_OFF;
+        if (role == AgentRole.CLIENT && !hasOwnCause && servers.areAllLost() && !protections.isRejoinOn()) {
+            report.problem("leader", Protections.LOST_CLIENT);
+        } else if (hasOwnCause || !report.hasProblem("leader")) {
+            report.problem("leader", diagnosis.problem());
         }
-        AgentCondition condition = new ConditionProbe(role, agent).ofClientWithoutLeader();
-        if (condition == AgentCondition.WAITING || condition == AgentCondition.NO_SERVER) {
-            return false;
+    }
+
+    private void reportHealth(AgentDiagnosis diagnosis) {
+        if (diagnosis.isSound()) {
+            return;
         }
-        report.ok("agent", "answers at " + agent.address());
-        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
-        if (!servers.checkCertificates(Instant.now())) {
-            report.problem("leader", condition.text());
+        Problem problem = diagnosis.problem();
+        if (diagnosis.needsRepair()) {
+            report.problem("health", problem);
+        } else {
+            report.warning("health", problem.what(), problem.remedy());
         }
-        return true;
     }
 
     private void checkAutopilot(ConsulClient agent, List<String> arguments) {

@@ -9,6 +9,7 @@ import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.watch.health.ServerStartRule;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
 
 /// Checks the agent's data directory by the same rules as a start. It does so even while Consul runs, because a Consul
 /// that can't use its data may take a minute to exit.
@@ -33,9 +34,21 @@ public record DataExam(LauncherContext context, LaunchPlanResult planned, Doctor
         }
     }
 
-    /// Call if no agent runs in this container. Only a warning, because a standby client is meant to wait.
+    /// Call if no agent runs in this container.
     public void checkOtherUser() {
-        DataDirectory.whoUses(planned.dataDirectory(), context.runner())
-                .ifPresent(use -> report.warning(TOPIC, use + ", so a start here waits until that has ended"));
+        if (context.settings().container().isStandby()) {
+            otherUse().ifPresent(use -> report.ok(TOPIC, use + ", so this standby waits"));
+        } else {
+            otherUse().ifPresent(use -> report.warning(TOPIC, use + ", so a start here waits until that has ended"));
+        }
+    }
+
+    /// Call if no agent runs in this container.
+    public boolean isWaitingStandby() {
+        return context.settings().container().isStandby() && otherUse().isPresent();
+    }
+
+    private Optional<String> otherUse() {
+        return DataDirectory.whoUses(planned.dataDirectory(), context.runner());
     }
 }

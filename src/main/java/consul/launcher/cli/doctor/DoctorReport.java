@@ -80,6 +80,10 @@ public final class DoctorReport {
         return withProblem.isEmpty() ? 0 : 1;
     }
 
+    boolean hasProblem(String topic) {
+        return withProblem.contains(topic);
+    }
+
     boolean isPipe() {
         return terminal.isPipe();
     }

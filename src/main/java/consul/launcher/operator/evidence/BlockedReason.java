@@ -8,8 +8,8 @@ import consul.launcher.operator.task.Obstacle;
 public enum BlockedReason implements Obstacle {
     ACL_DENIED(
             "the token may not read what is needed",
-            "give the launcher's token the rule {} (CONSUL_HTTP_TOKEN), or run consul-launcher recovery plan with one"
-                    + " that has it; during a token's rotation, restart this server with the new one"),
+            Advice.BRING_BACK + "set CONSUL_HTTP_TOKEN to a token that has the rule {} and works without a leader, or"
+                    + " finish a token's rotation here" + Advice.RESTARTS),
     NO_LOCAL_ANSWER(
             "the local agent did not report its raft state",
             "read Consul's own log on this instance; once the agent answers, this is tried again"),
@@ -18,10 +18,11 @@ public enum BlockedReason implements Obstacle {
             "check the data directory's space and permissions; this is tried again. {}"),
     NO_INSTANCE_ID(
             "this server's own EC2 instance id is not known",
-            "see consul-launcher doctor for why EC2 metadata can't be read; nobody can be proven dead without it"),
+            Advice.BRING_BACK + "see 'consul-launcher doctor' for why EC2 metadata can't be read, or write"
+                    + " raft/peers.json by hand (" + Docs.page("recovery.md") + ")"),
     STRAY_PEERS_JSON(
             "there is a raft/peers.json that the launcher did not write",
-            "restart Consul so that it reads the file, or delete {}"),
+            "delete {}, unless somebody is recovering by hand: Consul applies that file at its next start"),
     DUPLICATE_IDENTITY(
             "two running servers have the same raft id or the same address",
             "one of them runs on a copy of the other's disk: stop Consul on the wrong one of {} and move its data"
@@ -32,7 +33,8 @@ public enum BlockedReason implements Obstacle {
                     + " directory away"),
     NO_TAG(
             "no tag is configured, so nobody knows which other instances could hold raft state",
-            "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries"),
+            Advice.BRING_BACK + "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries"
+                    + Advice.RESTARTS),
     OWN_INSTANCE_UNSEEN(
             "EC2's answer does not show this instance running, so it is not about this cluster",
             "check region and account of AWS_REGION, AWS_ENDPOINT_URL_EC2 and the credentials, and that {} carries the"
@@ -40,7 +42,7 @@ public enum BlockedReason implements Obstacle {
     EC2("EC2 can't be asked which servers are dead", "once EC2 answers, this goes on by itself"),
     NAME_UNKNOWN(
             "this server never saw which instance a voter ran on, so it can't be proven dead",
-            "run consul-launcher recovery status on the servers that have survived, which may know; if none does, find"
+            "run 'consul-launcher recovery status' on the servers that have survived, which may know; if none does, find"
                     + " the instances behind the raft ids {} yourself; if they are gone for good, write raft/peers.json by"
                     + " hand (" + Docs.page("recovery.md") + ")"),
     NOT_AN_INSTANCE(
@@ -49,7 +51,8 @@ public enum BlockedReason implements Obstacle {
                     + ")"),
     MAY_COME_BACK(
             "a voter's instance is stopped or on its way down and may come back with its disk",
-            "start {}, which brings the quorum back without any loss; or terminate them for good"),
+            "start {}, which brings the quorum back without any loss; if you terminate them instead, writes that"
+                    + " only they have are lost"),
     ALIVE("a voter's instance is running: this looks like a partition, not like a loss", Advice.KEEP),
     NOT_FOUND(
             "EC2 does not know a voter's instance, which alone proves nothing",
@@ -91,6 +94,10 @@ public enum BlockedReason implements Obstacle {
         static final String KEEP = "don't terminate {}, which may only be slow and have the newest data: this is asked"
                 + " again. If it lasts, make Consul there answer at its HTTP port ("
                 + Docs.runbook("silent-server") + ")";
+
+        static final String BRING_BACK = "start the missing servers again. Only if they are gone for good, ";
+
+        static final String RESTARTS = ". That needs a restart of this server, so lookups can fail until the recovery";
 
         private Advice() {}
     }

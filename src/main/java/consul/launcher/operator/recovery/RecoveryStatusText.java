@@ -27,6 +27,11 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
 
     private static final String UNWATCHED = " (CONSUL_QUORUM_RECOVERY=off, CONSUL_LAUNCHER_MODE=exec)";
 
+    /// For an agent that is known to have no leader.
+    public static final String NO_REPORT_YET =
+            "no report: this server's launcher hasn't examined the outage yet, or it doesn't watch the quorum"
+                    + UNWATCHED + "\n";
+
     /// Why no quorum has ever been watched in this directory; empty if one has.
     public Optional<String> neverWatched() {
         if (Files.notExists(files.path("raft"))) {
@@ -53,8 +58,7 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
                 written by      %s
                 peers.json      %s
                 journal         %s
-                %s
-                """.formatted(files.data(), owner, files.journal().peersFile(), journal, proofs());
+                %s""".formatted(files.data(), owner, files.journal().peersFile(), journal, proofs());
     }
 
     /// The report of a running launcher.
@@ -78,8 +82,10 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
             Instant at = report.decidesAt().get();
             times.add("in " + seconds(now, at) + " s, at " + at + ", the launcher decides what can be done, if it sees"
                     + " no leader until then (CONSUL_QUORUM_RECOVERY_CONFIRM)");
+        } else {
+            times.add("the launcher's decision is unchanged since " + report.at());
         }
-        return text(report, times);
+        return text(now, times, report);
     }
 
     /// What a launcher that no longer runs has left; an empty string if nothing.
@@ -87,7 +93,7 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
         if (found.isPresent()) {
             List<String> times = new ArrayList<>();
             found.get().leaderlessSince().ifPresent(since -> times.add("there was no leader since " + since));
-            return text(found.get(), times);
+            return text(found.get().at(), times, found.get());
         }
         Optional<Instant> contact = files.lastContact();
         if (contact.isPresent()) {
@@ -96,9 +102,9 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
         return "";
     }
 
-    private static String text(OutageReport report, List<String> times) {
+    private static String text(Instant asOf, List<String> times, OutageReport report) {
         List<String> lines = new ArrayList<>();
-        lines.add("as of " + report.at());
+        lines.add("as of " + asOf);
         lines.addAll(times);
         lines.addAll(report.text().lines().toList());
         return withoutFractions(String.join("\n", lines) + "\n");
@@ -123,8 +129,9 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
         return withoutFractions(text.toString());
     }
 
+    /// Between the times as they are printed, without their fractions.
     private static long seconds(Instant from, Instant to) {
-        return Math.max(0, Duration.between(from, to).toSeconds());
+        return Math.max(0, to.getEpochSecond() - from.getEpochSecond());
     }
 
     /// Cuts the times in a text to whole seconds. The audit log keeps the exact ones.

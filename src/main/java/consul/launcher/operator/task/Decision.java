@@ -23,6 +23,9 @@ public sealed interface Decision<A> {
     /// @param subjects the instances, servers or rules in question
     record Blocked<A>(Obstacle reason, List<String> subjects, String detail) implements Decision<A> {
 
+        /// Separates the reason from the next step in a [#line].
+        public static final String NEXT = ". Next: ";
+
         public Blocked {
             subjects = subjects.stream().distinct().sorted().toList();
         }
@@ -41,7 +44,7 @@ public sealed interface Decision<A> {
             if (onlyWaits()) {
                 return "no " + topic + " yet: " + withSubjects(reason.what());
             }
-            return topic + " blocked: " + withDetail(withSubjects(reason.what()), detail) + ". Next: " + nextStep();
+            return topic + " blocked: " + withDetail(withSubjects(reason.what()), detail) + NEXT + nextStep();
         }
 
         private String withSubjects(String text) {

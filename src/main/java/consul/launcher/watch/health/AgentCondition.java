@@ -7,23 +7,25 @@ public enum AgentCondition {
 
     /// This happens with a full or slow disk, with a sealed log store, and while a new server receives the cluster's
     /// data.
-    LOG_BEHIND("this server's raft log is behind the leader's: if that lasts, see 'consul-launcher doctor'"),
+    LOG_BEHIND("this server's raft log is behind the leader's", "if that lasts, see 'consul-launcher doctor'"),
 
     /// The server's state is a mix of two clusters. Neither a restart nor the leader repairs that.
-    LOG_DIVERGED("this server's raft log is another cluster's: see its log"),
+    LOG_DIVERGED("this server's raft log is another cluster's", "see its log"),
 
     NOT_VOTING("this server is not a healthy voter yet"),
 
     /// The server is ready, but the launcher's token may not ask the leader whether it is a voter.
-    VOTE_UNKNOWN("this server's vote can't be checked: the launcher's token needs agent = \"read\" and"
-            + " operator = \"read\""),
+    VOTE_UNKNOWN(
+            "this server's vote can't be checked",
+            "the launcher's token needs agent = \"read\" and operator = \"read\""),
 
     /// The server has raft data, and too few voters are left to elect a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),
 
     /// The server has raft data and reaches too few voters, but those may have elected a leader without it.
-    CUT_OFF("this server can't reach the other voters, though EC2 says that their instances run: check the security"
-            + " group, and the ports 8300, 8301 and 8500"),
+    CUT_OFF(
+            "this server can't reach the other voters, though EC2 says that their instances run",
+            "check the security group, and the ports 8300, 8301 and 8500"),
 
     /// Raft's heartbeats go on, so no other leader is elected. Consul can deadlock like this at the end of a restore.
     STUCK("this server answers no read of its own state, as in a deadlock, and the other voters can do without it"),
@@ -32,16 +34,19 @@ public enum AgentCondition {
     NO_SERVER("the agent isn't ready: it knows no server that is alive"),
 
     /// The agent isn't ready, and nothing shows that the cause is in this agent.
-    WAITING("the agent isn't ready: see 'consul-launcher ready'"),
+    WAITING("the agent isn't ready", "see 'consul-launcher ready'"),
 
-    LOCKED_OUT("the agent is locked out of its cluster: check its certificate, its gossip key and the ports"
-            + " 8300 and 8301"),
+    LOCKED_OUT(
+            "the agent is locked out of its cluster",
+            "check its certificate, its gossip key and the ports 8300 and 8301"),
 
     /// A client is locked out, and all servers were lost: the new cluster has a certificate authority of its own.
-    SERVERS_REPLACED("all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
-            + " is restored: see \"Waiting\" in the runbook"),
+    SERVERS_REPLACED(
+            "all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
+                    + " is restored",
+            "see \"Waiting\" in the runbook"),
 
-    RESTARTING("the launcher is about to restart Consul: see its log"),
+    RESTARTING("the launcher is about to restart Consul", "see its log"),
 
     /// This is normal while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API accepts no connections"),
@@ -50,13 +55,28 @@ public enum AgentCondition {
     CLIENT_CLOSED("the agent's API accepts no connections"),
     HUNG("the agent doesn't answer");
 
-    private final String text;
+    private final String reason;
+    private final String hint;
 
-    AgentCondition(String text) {
-        this.text = text;
+    AgentCondition(String reason) {
+        this(reason, "");
+    }
+
+    AgentCondition(String reason, String hint) {
+        this.reason = reason;
+        this.hint = hint;
+    }
+
+    public String reason() {
+        return reason;
+    }
+
+    /// Where to look next; may be an empty string.
+    public String hint() {
+        return hint;
     }
 
     public String text() {
-        return text;
+        return hint.isEmpty() ? reason : reason + ": " + hint;
     }
 }

@@ -35,12 +35,14 @@ public record ClusterStatus(
         Optional<String> agentFailure,
         Optional<String> silentLeader,
         Set<Question> late,
-        Optional<String> otherCluster) {
+        Optional<String> otherCluster,
+        Optional<MissingVoters> missingVoters) {
 
     /// The reason given for a protection that is unknown because its request timed out.
     public static final String LATE = "no answer in time";
 
-    private static final String ASK_RECOVERY = "run 'consul-launcher recovery status' on a server";
+    private static final String ASK_RECOVERY =
+            "run 'consul-launcher doctor' here, then 'consul-launcher recovery status' on a server";
     private static final String ASK_DOCTOR = "run 'consul-launcher doctor' on that server";
     private static final String READ_PLAN = "read it with 'consul-launcher recovery plan'";
 
@@ -169,24 +171,33 @@ public record ClusterStatus(
             return "a restore waits";
         }
         return "the leader's launcher restores the newest snapshot by itself, and tries again within a minute if that"
-                + " is blocked, so don't restore by hand. If this lasts, run consul-launcher recovery status on the"
+                + " is blocked, so don't restore by hand. If this lasts, run 'consul-launcher recovery status' on the"
                 + " leader";
     }
 
     private Optional<Finding> ofLeader() {
         if (agentFailure.isPresent()) {
-            String text = "this agent can't be asked (" + agentFailure.get() + "), so run consul-launcher doctor here,"
-                    + " and status on another server";
+            String text = "this agent can't be asked (" + agentFailure.get()
+                    + "), so run 'consul-launcher doctor' here, and status on another server";
             return Optional.of(new Finding(Level.CRITICAL, text, "first"));
         }
         if (silentLeader.isPresent()) {
             String text = "the leader " + silentLeader.get() + " answers no read from this agent";
             return Optional.of(new Finding(Level.CRITICAL, text, "hung-leader"));
         }
-        return hasLeader().orElse(true)
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        Level.CRITICAL, "this agent knows no leader", "no-leader", Optional.of(ASK_RECOVERY)));
+        if (hasLeader().orElse(true)) {
+            return Optional.empty();
+        }
+        String cause = missingVoters.map(voters -> ": " + voters.describe()).orElse("");
+        return Optional.of(new Finding(
+                Level.CRITICAL, "this agent knows no leader" + cause, "no-leader", Optional.of(stepWithoutLeader())));
+    }
+
+    private String stepWithoutLeader() {
+        if (facts.waitsForDecision()) {
+            return "keep the remaining servers running";
+        }
+        return missingVoters.isPresent() ? MissingVoters.REMEDY : ASK_RECOVERY;
     }
 
     private Optional<Finding> ofLateAnswers() {

@@ -61,8 +61,7 @@ public record ServerTable(List<Row> rows, int expected) {
     public static ServerTable of(ServerAnswers answers, String leader, int size) {
         List<Member> members = answers.knownMembers();
         List<AgentReport> reports = ofOwnRaft(answers);
-        Optional<AgentReport> best =
-                reports.stream().filter(answer -> !answer.raft().hasNoData()).min(AgentReport.BEST_LOG_FIRST);
+        Optional<AgentReport> best = bestLog(answers);
         Map<String, RaftServer> unseenVoters = new TreeMap<>();
         best.ifPresent(log -> log.voters().forEach(voter -> unseenVoters.put(voter.id(), voter)));
         long longest = best.map(log -> log.raft().lastIndex()).orElse(0L);
@@ -89,6 +88,13 @@ public record ServerTable(List<Row> rows, int expected) {
         }
         rows.sort(Comparator.comparing(Row::name));
         return new ServerTable(rows, Member.clusterSize(members, size));
+    }
+
+    /// The report with the most recent raft log of this cluster.
+    static Optional<AgentReport> bestLog(ServerAnswers answers) {
+        return ofOwnRaft(answers).stream()
+                .filter(answer -> !answer.raft().hasNoData())
+                .min(AgentReport.BEST_LOG_FIRST);
     }
 
     /// Another cluster's log says nothing about the votes and the lag in this one.

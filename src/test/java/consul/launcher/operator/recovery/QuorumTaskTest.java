@@ -219,7 +219,7 @@ final class QuorumTaskTest {
         launcher.poll(it.status());
         RecoveryStatusText status = new RecoveryStatusText(it.files, () -> lost.plusSeconds(4));
         assertEquals(
-                "as of " + lost.plusSeconds(1) + "\nthere has been no leader for at least 3 s, since " + lost
+                "as of " + lost.plusSeconds(4) + "\nthere has been no leader for at least 4 s, since " + lost
                         + "\nin 7 s, at "
                         + lost.plusSeconds(11) + ", the launcher decides what can be done, if it sees no leader until"
                         + " then (CONSUL_QUORUM_RECOVERY_CONFIRM)\n",
@@ -227,7 +227,7 @@ final class QuorumTaskTest {
         assertTrue(status.directory().contains("not proven yet  " + instance("b")));
         it.poll(launcher, 120);
         String decided = status.current(OutageReport.read(it.files));
-        assertTrue(decided.contains("\nthere has been no leader for at least 3 s, since " + lost + "\n"), decided);
+        assertTrue(decided.contains("\nthere has been no leader for at least 4 s, since " + lost + "\n"), decided);
         assertTrue(decided.contains("consul-launcher recovery apply "), decided);
     }
 

@@ -170,7 +170,8 @@ final class ClusterFindingsTest {
                 agentFailure,
                 /* silentLeader= */ Optional.empty(),
                 late,
-                otherCluster);
+                otherCluster,
+                /* missingVoters= */ Optional.empty());
     }
 
     private static ServerTable.Row answering(String name) {

@@ -124,7 +124,8 @@ final class ClusterStatusTest {
                 Optional.empty(),
                 Optional.empty(),
                 Set.of(),
-                Optional.empty());
+                Optional.empty(),
+                /* missingVoters= */ Optional.empty());
     }
 
     private static ServerTable.Row voterIn(int letter) {

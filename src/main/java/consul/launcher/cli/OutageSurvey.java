@@ -1,0 +1,51 @@
+package consul.launcher.cli;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.tls.TlsException;
+import consul.launcher.start.context.AgentLocator;
+import consul.launcher.start.context.LaunchException;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.watch.health.AgentCondition;
+import consul.launcher.watch.status.MissingVoters;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
+record OutageSurvey(LauncherContext context) {
+
+    /// A server names its leader from memory.
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
+
+    /// Without a leader, an agent can take 7 s to describe itself.
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /// Empty if the agent knows a leader, or can't be asked. `doctor` says why it can't.
+    Optional<MissingVoters> ask() {
+        try {
+            ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+            var agent = new ConsulClient(ApiLocator.api(settings, AgentLocator.running(context)), settings, TIMEOUT);
+            ApiAnswer<String> leader =
+                    new Deadline(LEADER_TIMEOUT).ask(agent::leader).join();
+            boolean hasNoLeader = leader instanceof ApiAnswer.Ok(String address) && address.isEmpty();
+            return hasNoLeader ? in(ServerAnswers.take(agent, new Deadline(TIMEOUT))) : Optional.empty();
+        } catch (LaunchException | TlsException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// Empty for a server that is locked out: the voters are missing only from its own gossip pool.
+    ///
+    /// @param answers of an agent that knows no leader
+    Optional<MissingVoters> in(ServerAnswers answers) {
+        boolean isLockedOut = new SavedHealth(context)
+                .published()
+                .filter(health -> health.condition().state() == AgentCondition.LOCKED_OUT)
+                .isPresent();
+        return isLockedOut ? Optional.empty() : MissingVoters.of(answers);
+    }
+}

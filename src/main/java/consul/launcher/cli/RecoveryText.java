@@ -1,0 +1,51 @@
+package consul.launcher.cli;
+
+import consul.launcher.cli.terminal.Row;
+import consul.launcher.cli.terminal.Terminal;
+import consul.launcher.cli.terminal.Tone;
+import consul.launcher.common.log.Docs;
+import consul.launcher.operator.recovery.OutageReport;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.watch.status.MissingVoters;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The layout of the `recovery` commands' output.
+record RecoveryText(Terminal terminal) {
+
+    /// A line's indentation, or a row's name with the gap behind it.
+    private static final Pattern LEAD = Pattern.compile("^(?:\\S.{0,13}  )? *");
+
+    /// The first lines in an outage: who is missing, and the safest next step.
+    String outage(MissingVoters voters, Optional<OutageReport> report) {
+        return terminal.row().cell("no leader:", 0, Tone.BAD).finding(voters.describe(), nextStep(report)) + "\n";
+    }
+
+    private static String nextStep(Optional<OutageReport> report) {
+        if (report.flatMap(OutageReport::plan).isPresent()) {
+            return "keep the remaining servers running, and read the recovery plan below";
+        }
+        return MissingVoters.FIRST_STEP + ". If they are gone for good, " + stepAfterLoss(report);
+    }
+
+    private static String stepAfterLoss(Optional<OutageReport> report) {
+        if (report.isEmpty()) {
+            return "ask again in a minute, and see " + Docs.runbook("no-leader");
+        }
+        return report.get().text().contains(Decision.Blocked.NEXT) ? "take the step below" : "ask again in a minute";
+    }
+
+    /// Fits lines to the terminal. A pipe gets them unchanged.
+    String wrapped(String lines) {
+        return terminal.isPipe() ? lines : lines.lines().map(this::wrappedLine).collect(Collectors.joining());
+    }
+
+    private String wrappedLine(String line) {
+        String text = LEAD.matcher(line).replaceFirst("");
+        String lead = line.substring(0, line.length() - text.length());
+        Row row = lead.isEmpty() ? terminal.row() : terminal.row().cell(lead.strip(), lead.length(), Tone.PLAIN);
+        String[] parts = text.split(Pattern.quote(Decision.Blocked.NEXT), 2);
+        return parts.length == 2 ? row.finding(parts[0], parts[1]) : row.text(text, Tone.PLAIN);
+    }
+}

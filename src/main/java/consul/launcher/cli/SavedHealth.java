@@ -1,0 +1,28 @@
+package consul.launcher.cli;
+
+import consul.launcher.start.context.AgentLocator;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.watch.health.HealthCheck;
+import consul.launcher.watch.health.HealthFile;
+import java.util.Optional;
+
+/// The [HealthFile] of the agent in this container, as the commands read it.
+record SavedHealth(LauncherContext context) {
+
+    /// Empty if the process that owns the file has ended.
+    Optional<HealthFile.Content> read() {
+        return HealthFile.read(context.settings().container().dataDirectory().value())
+                .filter(saved -> saved.owner().isAlive(context.proc()));
+    }
+
+    /// What a supervising launcher has found. Without one, the file is only as new as the last call of `health`.
+    Optional<HealthCheck> published() {
+        return read().map(HealthFile.Content::health).filter(_ -> !isUnsupervised());
+    }
+
+    private boolean isUnsupervised() {
+        return AgentLocator.process(context)
+                .filter(process -> !process.isSupervised())
+                .isPresent();
+    }
+}

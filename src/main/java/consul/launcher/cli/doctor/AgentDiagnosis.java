@@ -1,0 +1,101 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.common.log.Docs;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.watch.health.AgentCondition;
+import consul.launcher.watch.health.AgentObservation;
+import consul.launcher.watch.health.Readiness;
+import consul.launcher.watch.status.MissingVoters;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/// Why `ready` or `health` fails, and what to do about it. Pure.
+///
+/// @param patient the agent's leader, and a read from it that waits longer than `ready`, so that a busy agent passes
+/// @param seen what `ready` decides from
+/// @param isHealthy whether `health` passes
+public record AgentDiagnosis(
+        AgentObservation patient, AgentObservation seen, AgentCondition condition, boolean isHealthy) {
+
+    private static final String IF_LATE =
+            "it runs, and may only be busy: look at the machine's load, and ask again; restart it only if it hangs";
+
+    private static final String IF_CLOSED = "start it, and look at its log. If it listens elsewhere, set"
+            + " CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
+            + " and CONSUL_CLIENT_KEY";
+
+    private static final String IF_NO_LEADER = "if 'consul members' lists no other server, this agent hasn't joined:"
+            + " check that it has the servers' gossip key (CONSUL_ENCRYPT), and check the tag and the security group"
+            + " (TCP 8300, TCP and UDP 8301). Otherwise run 'consul-launcher recovery status' on a server";
+
+    private static final String IF_OUT_OF_REACH = "see whether 'consul members' shows the leader alive (gossip key, TCP"
+            + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
+
+    private static final String ASK_AGAIN = "wait, and ask again in a minute";
+
+    /// A client that the servers refuse retries each request for 7 s, and so only seems to hang.
+    boolean answers() {
+        return patient.leader() instanceof ApiAnswer.Ok || isRefused();
+    }
+
+    boolean isRefused() {
+        return condition == AgentCondition.LOCKED_OUT || condition == AgentCondition.SERVERS_REPLACED;
+    }
+
+    boolean reachesLeader() {
+        return Readiness.isReady(patient);
+    }
+
+    boolean isSound() {
+        return isHealthy && reachesLeader() && Readiness.isReady(seen) && condition != AgentCondition.STUCK;
+    }
+
+    /// Whether an agent that reaches its leader still needs a person. A server that seems stuck may only be busy, until
+    /// its health check fails.
+    boolean needsRepair() {
+        return condition == AgentCondition.LOG_DIVERGED || (condition == AgentCondition.STUCK && !isHealthy);
+    }
+
+    /// Call unless [#isSound].
+    Problem problem() {
+        Set<String> reasons = new LinkedHashSet<>();
+        Readiness.problem(patient).ifPresent(reasons::add);
+        if (seen.fault().isPresent()) {
+            reasons.add(seen.fault().get().reason());
+        } else if (seen.awaitsRestore() || reasons.isEmpty()) {
+            Readiness.problem(seen).ifPresent(reasons::add);
+        }
+        if (reasons.isEmpty() || (condition != AgentCondition.WORKING && condition != AgentCondition.WAITING)) {
+            reasons.add(condition.reason());
+        }
+        return new Problem(String.join("; ", reasons), remedy());
+    }
+
+    private String remedy() {
+        return switch (condition) {
+            case WORKING, WAITING, NO_SERVER, API_CLOSED, CLIENT_CLOSED, HUNG -> remedyOfObservation();
+            case LOCKED_OUT, CUT_OFF, VOTE_UNKNOWN -> condition.hint();
+            case LOG_BEHIND -> "wait while it catches up; if it doesn't, see " + Docs.runbook("stalled-voter");
+            case LOG_DIVERGED -> "keep its data, and see \"An empty cluster\" in " + Docs.page("recovery.md");
+            case NOT_VOTING -> ASK_AGAIN + "; if this lasts, see " + Docs.runbook("no-tolerance");
+            case SURVIVING -> MissingVoters.REMEDY;
+            case STUCK -> "if this lasts for two minutes, kill this container; see " + Docs.runbook("hung-leader");
+            case SERVERS_REPLACED -> "see " + Docs.runbook("waiting");
+            case RESTARTING -> ASK_AGAIN + "; its log says why";
+        };
+    }
+
+    /// For a condition that names no cause.
+    private String remedyOfObservation() {
+        if (!answers()) {
+            return patient.leader().isLate() ? IF_LATE : IF_CLOSED;
+        }
+        if (!reachesLeader()) {
+            return patient.hasLeader() ? IF_OUT_OF_REACH : IF_NO_LEADER;
+        }
+        return seen.awaitsRestore()
+                ? ASK_AGAIN + "; if this lasts, run 'consul-launcher recovery status' on the leader"
+                : ASK_AGAIN;
+    }
+}
