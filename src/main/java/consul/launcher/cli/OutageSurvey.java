@@ -24,15 +24,19 @@ record OutageSurvey(LauncherContext context) {
     /// Without a leader, an agent can take 7 s to describe itself.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// Empty if the agent knows a leader, or can't be asked. `doctor` says why it can't.
     Optional<MissingVoters> ask() {
+        return answersWithoutLeader().flatMap(this::in);
+    }
+
+    /// Empty if the agent knows a leader, or can't be asked. `doctor` says why it can't.
+    Optional<ServerAnswers> answersWithoutLeader() {
         try {
             ConsulApiSettings settings = ReadyCommand.settings(context.settings());
             var agent = new ConsulClient(ApiLocator.api(settings, AgentLocator.running(context)), settings, TIMEOUT);
             ApiAnswer<String> leader =
                     new Deadline(LEADER_TIMEOUT).ask(agent::leader).join();
             boolean hasNoLeader = leader instanceof ApiAnswer.Ok(String address) && address.isEmpty();
-            return hasNoLeader ? in(ServerAnswers.take(agent, new Deadline(TIMEOUT))) : Optional.empty();
+            return hasNoLeader ? Optional.of(ServerAnswers.take(agent, new Deadline(TIMEOUT))) : Optional.empty();
         } catch (LaunchException | TlsException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.api.ServerAnswers;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
@@ -18,7 +19,6 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.FaultFile;
-import consul.launcher.watch.status.MissingVoters;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -60,11 +60,12 @@ final class RecoveryConsole {
 
     int status() {
         return inDataDirectory(() -> {
-            Optional<MissingVoters> missing = new OutageSurvey(context).ask();
+            var survey = new OutageSurvey(context);
+            Optional<ServerAnswers> outage = survey.answersWithoutLeader();
             Optional<OutageReport> report = OutageReport.read(files);
-            missing.ifPresent(voters -> context.print(text.outage(voters, report)));
+            outage.ifPresent(answers -> context.print(text.outage(survey.in(answers), report)));
             boolean isUnreported =
-                    missing.isPresent() && report.isEmpty() && whyUnwatched().isEmpty();
+                    outage.isPresent() && report.isEmpty() && whyUnwatched().isEmpty();
             print(isUnreported ? RecoveryStatusText.NO_REPORT_YET : describe(report));
             return print("\n" + status.directory() + snapshots());
         });

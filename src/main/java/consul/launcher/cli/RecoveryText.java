@@ -18,22 +18,20 @@ record RecoveryText(Terminal terminal) {
     private static final Pattern LEAD = Pattern.compile("^(?:\\S.{0,13}  )? *");
 
     /// The first lines in an outage: who is missing, and the safest next step.
-    String outage(MissingVoters voters, Optional<OutageReport> report) {
-        return terminal.row().cell("no leader:", 0, Tone.BAD).finding(voters.describe(), nextStep(report)) + "\n";
+    String outage(Optional<MissingVoters> voters, Optional<OutageReport> report) {
+        String what =
+                voters.map(MissingVoters::describe).orElse("this agent knows none, and can't name a missing voter");
+        String step = nextStep(voters.isPresent(), report);
+        return terminal.row().cell("no leader:", 0, Tone.BAD).finding(what, step) + "\n";
     }
 
-    private static String nextStep(Optional<OutageReport> report) {
+    private static String nextStep(boolean areVotersMissing, Optional<OutageReport> report) {
         if (report.flatMap(OutageReport::plan).isPresent()) {
             return "keep the remaining servers running, and read the recovery plan below";
         }
-        return MissingVoters.FIRST_STEP + ". If they are gone for good, " + stepAfterLoss(report);
-    }
-
-    private static String stepAfterLoss(Optional<OutageReport> report) {
-        if (report.isEmpty()) {
-            return "ask again in a minute, and see " + Docs.runbook("no-leader");
-        }
-        return report.get().text().contains(Decision.Blocked.NEXT) ? "take the step below" : "ask again in a minute";
+        boolean hasStep = report.isPresent() && report.get().text().contains(Decision.Blocked.NEXT);
+        String step = hasStep ? "take the step below" : "ask again in a minute, and see " + Docs.runbook("no-leader");
+        return areVotersMissing ? MissingVoters.FIRST_STEP + ". If they are gone for good, " + step : step;
     }
 
     /// Fits lines to the terminal. A pipe gets them unchanged.

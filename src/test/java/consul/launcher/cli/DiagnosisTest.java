@@ -147,6 +147,16 @@ final class DiagnosisTest {
     }
 
     @Test
+    void recoveryStatusClaimsNoLeaderBeforeGossipMissesTheVoters() {
+        own.leader = "";
+
+        assertEquals(0, run("recovery status"));
+
+        assertTrue(said().startsWith("no leader: "), this::said);
+        assertFalse(said().contains("there is a leader"), this::said);
+    }
+
+    @Test
     void theTagComesSecondForServersThatAreGoneForGood() {
         String step = BlockedReason.NO_TAG.nextStep();
 

@@ -66,7 +66,10 @@ public record AgentDiagnosis(
         } else if (seen.awaitsRestore() || reasons.isEmpty()) {
             Readiness.problem(seen).ifPresent(reasons::add);
         }
-        if (reasons.isEmpty() || (condition != AgentCondition.WORKING && condition != AgentCondition.WAITING)) {
+        if (reasons.isEmpty()) {
+            // The agent is ready by now, so the launcher's finding may be some seconds out of date.
+            reasons.add("the last health check found that " + condition.reason());
+        } else if (condition != AgentCondition.WORKING && condition != AgentCondition.WAITING) {
             reasons.add(condition.reason());
         }
         return new Problem(String.join("; ", reasons), remedy());
@@ -76,7 +79,8 @@ public record AgentDiagnosis(
         return switch (condition) {
             case WORKING, WAITING, NO_SERVER, API_CLOSED, CLIENT_CLOSED, HUNG -> remedyOfObservation();
             case LOCKED_OUT, CUT_OFF, VOTE_UNKNOWN -> condition.hint();
-            case LOG_BEHIND -> "wait while it catches up; if it doesn't, see " + Docs.runbook("stalled-voter");
+            case LOG_BEHIND ->
+                "wait while it catches up, unless a problem follows below; see " + Docs.runbook("stalled-voter");
             case LOG_DIVERGED -> "keep its data, and see \"An empty cluster\" in " + Docs.page("recovery.md");
             case NOT_VOTING -> ASK_AGAIN + "; if this lasts, see " + Docs.runbook("no-tolerance");
             case SURVIVING -> MissingVoters.REMEDY;

@@ -97,7 +97,8 @@ public enum BlockedReason implements Obstacle {
 
         static final String BRING_BACK = "start the missing servers again. Only if they are gone for good, ";
 
-        static final String RESTARTS = ". That needs a restart of this server, so lookups can fail until the recovery";
+        static final String RESTARTS = ". That needs a restart of this server, so lookups can fail until the recovery."
+                + " Before the restart, save its data with 'consul snapshot save -stale FILE'";
 
         private Advice() {}
     }

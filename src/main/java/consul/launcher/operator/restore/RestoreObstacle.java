@@ -27,7 +27,8 @@ public record RestoreObstacle(String what, String nextStep) implements Obstacle 
             "check region and account of AWS_REGION and the credentials, and the tag of '{}'");
     static final RestoreObstacle MAY_COME_BACK = new RestoreObstacle(
             "an instance that could hold the lost data is stopped or on its way down",
-            "start {}, which brings the data back without any loss; or terminate it for good");
+            "start {}, which brings the data back without any loss; if you terminate it instead, writes since the"
+                    + " newest snapshot are lost");
     static final RestoreObstacle NO_ANSWER = new RestoreObstacle(
             "a server that could hold the lost data doesn't answer",
             "don't terminate {}, which may only be slow: this is asked again. If it lasts, make Consul there answer at"
