@@ -556,6 +556,16 @@ final class DoctorTest {
         }
     }
 
+    @Test
+    void advisesToTerminateAStoppedServerOnlyIfItsDataIsNotNeeded() {
+        ec2.command("launch", "id=i-0aa00000000000002,address=127.0.5.10,tag:Role=consul");
+        ec2.command("stop", "id=i-0aa00000000000002");
+
+        assertEquals(0, doctor(), this::said);
+
+        line.out.assertHas("i-0aa00000000000002: start it. Only if you don't need its data, terminate it");
+    }
+
     private void runAgent(String... arguments) throws IOException {
         Files.createDirectory(home.resolve("proc/7"));
         Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0" + String.join("\0", arguments) + "\0");

@@ -19,7 +19,7 @@ public record BlockingInstances(DescribeInstancesResult tagged) {
         return problem(
                 "a stopped instance with the servers' tag would block a quorum recovery: ",
                 instance -> instance.state() == State.STOPPED || instance.state() == State.STOPPING,
-                "start it, terminate it, or take the tag off it");
+                "start it. Only if you don't need its data, terminate it, or take the tag off it");
     }
 
     /// @param members the whole gossip pool
