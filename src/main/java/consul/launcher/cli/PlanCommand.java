@@ -56,7 +56,7 @@ record PlanCommand(LauncherContext context) {
         var planner = new LaunchPlanner(context);
         Optional<LaunchPlanResult> running = arguments.isEmpty() ? planRunningAgent(planner) : Optional.empty();
         LaunchPlan plan = running.orElseGet(() -> planner.plan(arguments)).orThrow();
-        LaunchException.throwIfAny(plan.faults());
+        LaunchException.throwIfAny(plan.faults(), plan.diagnostics().warnings());
         return context.print(format.apply(plan));
     }
 

@@ -116,6 +116,19 @@ final class DoctorTest {
     }
 
     @Test
+    void namesAMisspeltVariableBesideInvalidOnes() {
+        variables.put("BOOTSTRAP_EXPECT", "many");
+        variables.put("CONSUL_LEAVE", "sometimes");
+        variables.put("CONSUL_SNAPSHOT_ULR", "file:///backups");
+
+        assertEquals(1, doctor("agent", "-server"), this::said);
+
+        for (String seen : List.of("'many'", "'sometimes'", "did you mean CONSUL_SNAPSHOT_URL")) {
+            assertEquals(1, said().lines().filter(each -> each.contains(seen)).count(), this::said);
+        }
+    }
+
+    @Test
     void endsWithAVerdictThatNoSearchForAStateFinds() {
         assertEquals(0, doctor(), this::said);
 

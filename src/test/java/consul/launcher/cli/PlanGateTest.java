@@ -85,6 +85,16 @@ final class PlanGateTest {
         assertTrue(warnings.contains(lastName(variables) + " "), warnings);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"CONSUL_LEAVE=sometimes", "BOOTSTRAP_EXPECT=many"})
+    void namesAMisspeltVariableBesideAnInvalidOne(String invalid) {
+        assertEquals(78, plan("SERVER CONSUL_SNAPSHOT_ULR=file:///backups " + invalid), line.err::toString);
+
+        line.err.assertHas(lastName(invalid));
+        line.err.assertHas("did you mean CONSUL_SNAPSHOT_URL");
+        PlannedAgent.of(home, line.variables).says(lastName(invalid)).says("did you mean CONSUL_SNAPSHOT_URL");
+    }
+
     /// @param variables `NAME=VALUE`, or `SERVER` for those of a server
     private int plan(String variables) {
         for (String variable : variables

@@ -41,11 +41,13 @@ public record SettingsExam(
 
     /// Reports the plan's warnings, except for those that [#run] calls problems.
     public void reportWarnings() {
-        if (planned instanceof LaunchPlan plan) {
-            List<String> warnings = new ArrayList<>(plan.diagnostics().warnings());
-            warnings.removeAll(refusals().stream().map(Problem::line).toList());
-            warnings.forEach(warning -> report.warning("settings", warning));
-        }
+        List<String> warnings = switch (planned) {
+            case LaunchPlan plan -> new ArrayList<>(plan.diagnostics().warnings());
+            case LaunchPlanResult.Refused refused -> new ArrayList<>(refused.details());
+        };
+        warnings.removeAll(planned.faults().stream().map(Problem::line).toList());
+        warnings.removeAll(refusals().stream().map(Problem::line).toList());
+        warnings.forEach(warning -> report.warning("settings", warning));
     }
 
     /// What Consul will refuse. A running agent reads only the files that its own arguments name, while the plan

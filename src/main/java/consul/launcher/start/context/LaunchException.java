@@ -43,9 +43,14 @@ public final class LaunchException extends RuntimeException {
 
     /// Throws if there are problems with the settings.
     public static void throwIfAny(List<Problem> problems) {
+        throwIfAny(problems, List.of());
+    }
+
+    /// @param details what may explain the problems
+    public static void throwIfAny(List<Problem> problems, List<String> details) {
         if (!problems.isEmpty()) {
             throw new LaunchException(
-                    CONFIGURATION, problems.stream().map(Problem::line).toList(), List.of());
+                    CONFIGURATION, problems.stream().map(Problem::line).toList(), details);
         }
     }
 }
