@@ -70,7 +70,7 @@ final class DoctorCommand {
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
         Optional<List<String>> checkedAgent = words.isEmpty() ? running.stream().findFirst() : Optional.empty();
-        var settingsExam = new SettingsExam(settings.container(), planned, checkedAgent, report);
+        var settingsExam = new SettingsExam(context, planned, checkedAgent, report);
         settingsExam.run();
         checkData(planned, identity, running);
         settingsExam.reportWarnings();

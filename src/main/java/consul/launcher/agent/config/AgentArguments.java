@@ -86,7 +86,7 @@ public record AgentArguments(
     }
 
     /// All values of flags that can be repeated, in their order.
-    Stream<String> all(String... names) {
+    public Stream<String> all(String... names) {
         return flags.stream()
                 .filter(flag -> List.of(names).contains(flag.name()))
                 .map(Parsed::value);

@@ -3,8 +3,8 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.SettingsLayer;
-import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchProblem;
@@ -17,7 +17,7 @@ import java.util.Optional;
 ///
 /// @param running the arguments of the running agent, if that is the one to check
 public record SettingsExam(
-        ContainerSettings container, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
+        LauncherContext context, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
 
     public void run() {
         List<Problem> ofDirectories = new ArrayList<>();
@@ -30,12 +30,16 @@ public record SettingsExam(
                 others.add(found.problem());
             }
         }
-        Path config = container.configDirectory().value();
+        Path config = context.settings().container().configDirectory().value();
         report.problemsOrOk("directories", ofDirectories, planned.dataDirectory() + " and " + config);
+        ConfigurationExam.Findings ofConsul = new ConfigurationExam(context).run(planned, running);
+        others.addAll(ofConsul.refused());
         others.forEach(problem -> report.problem("settings", problem));
         if (others.isEmpty()) {
             boolean server = planned.role().equals(Optional.of(AgentRole.SERVER));
-            report.ok("settings", "valid for a " + (server ? "server" : "client"));
+            String verdict = ofConsul.obstacle().isEmpty() ? "valid" : "no mistake found";
+            report.ok("settings", verdict + " for a " + (server ? "server" : "client"));
+            ofConsul.obstacle().ifPresent(why -> report.skipped("settings", "files not fully checked: " + why));
         }
     }
 

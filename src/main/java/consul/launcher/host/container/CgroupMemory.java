@@ -51,6 +51,15 @@ public record CgroupMemory(Optional<Limit> limit, boolean mayHideLimit) {
                 limits.stream().min(Comparator.comparingLong(Limit::mebibytes)), isNamespaceRoot && !isVersion1);
     }
 
+    /// The memory that the kernel can't reclaim from the processes under the limit; empty if no cgroup shows it.
+    public Optional<Long> anonymousMebibytes() {
+        if (limit.isEmpty()) {
+            return Optional.empty();
+        }
+        Path stat = Path.of(limit.get().source()).resolveSibling("memory.stat");
+        return limitIn(stat, "anon ").or(() -> limitIn(stat, "total_rss ")).map(Limit::mebibytes);
+    }
+
     /// The directories from the mount point down to the cgroup. Under cgroup v1 Docker mounts the container's own
     /// cgroup there, so only the first of them exists.
     private static List<Path> withAncestors(Path mount, String cgroup) {

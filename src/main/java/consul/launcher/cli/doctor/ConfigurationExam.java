@@ -1,0 +1,174 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.SettingsLayer;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.CgroupMemory;
+import consul.launcher.host.container.CommandRunner;
+import consul.launcher.host.container.Executables;
+import consul.launcher.host.container.SetupStep;
+import consul.launcher.host.metadata.TaskMemory;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.start.plan.LaunchPlanResult;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Has `consul validate` check the syntax, keys and types of an agent's files. Later checks don't count: it takes
+/// none of the agent's flags, which may complete or override any value. An instance makes one check.
+final class ConfigurationExam {
+
+    private static final String FAILED = "Config validation failed: ";
+    private static final String STDIN = "/dev/stdin";
+
+    /// The heap of `consul validate` (16 MiB in 1.23), and the code of Consul and the JVMs, which must stay in the
+    /// page cache for the agent to answer in time.
+    private static final long ROOM_MIB = 112;
+
+    /// Consul 1.23 takes about 125 MiB more for 1 MB of service definitions.
+    private static final long HEAP_PER_BYTE = 128;
+
+    /// For a task's limit, whose use can't be seen: a small server, the launcher, the operator and `doctor`.
+    private static final long ASSUMED_USE_MIB = 128;
+
+    /// The places where Consul's parsers quote a file.
+    private static final Pattern QUOTED = Pattern.compile("""
+            (?xs)
+              (?<=value:\\ ) .*                                 # a value of a wrong type
+            | (?<=Unknown\\ token:\\ ) .*                        # a value without quotes
+            | (?<=key\\ ') .* (?='\\ expected\\ start)            # a line without =
+            | (?<=parsing\\ ) ".*"                              # a value that looks like a number
+            | \\p{XDigit}{8} (-\\p{XDigit}{4,12}){4}              # a token in the place of a key
+            | [\\p{Alnum}/+]{22,}                               # a gossip key in the place of a key
+            """);
+
+    /// @param obstacle why some of the configuration is unchecked
+    record Findings(List<Problem> refused, Optional<String> obstacle) {}
+
+    private final LauncherContext context;
+    private final List<Problem> refused = new ArrayList<>();
+    private final List<String> obstacles = new ArrayList<>();
+
+    ConfigurationExam(LauncherContext context) {
+        this.context = context;
+    }
+
+    /// @param running the arguments of the running agent, if that is the one to check
+    Findings run(LaunchPlanResult planned, Optional<List<String>> running) {
+        try {
+            if (running.isPresent()) {
+                checkRunning(AgentArguments.parse(running.get()));
+            } else if (planned instanceof LaunchPlan plan) {
+                checkPlanned(plan);
+            } else {
+                obstacles.add("the agent can't start");
+            }
+        } catch (IOException e) {
+            obstacles.add("Consul can't be asked: " + e.getMessage());
+        }
+        return new Findings(refused, obstacles.stream().findFirst());
+    }
+
+    private void checkRunning(AgentArguments arguments) throws IOException {
+        for (File given : pathsIn(arguments)) {
+            if (!given.isAbsolute()) {
+                obstacles.add(given + " is relative to the agent's working directory");
+                return;
+            }
+            if (!given.canRead()) {
+                obstacles.add(given + " can't be read here");
+            }
+        }
+        checkFiles(arguments, List.of());
+    }
+
+    private void checkPlanned(LaunchPlan plan) throws IOException {
+        AgentArguments arguments = AgentArguments.parse(plan.agentArguments());
+        checkFiles(
+                arguments,
+                plan.invocation().steps().stream().map(SetupStep::path).toList());
+        Optional<String> localConfig = context.settings().container().localConfig();
+        if (localConfig.isPresent()) {
+            String format = arguments.configFormat().isEmpty() ? "json" : arguments.configFormat();
+            ask(format, List.of(new File(STDIN)), localConfig.get());
+        }
+    }
+
+    /// @param replaced the files that the start writes or removes
+    private void checkFiles(AgentArguments arguments, List<Path> replaced) throws IOException {
+        SettingsLayer read = ExplicitSettings.of(arguments.words()).ofFiles();
+        obstacles.addAll(read.unreadable());
+        List<File> files = new ArrayList<>();
+        for (Path file : read.files()) {
+            // The launcher reports invalid JSON itself, with the line and column that Consul doesn't give.
+            boolean isReported =
+                    read.invalidJson().stream().anyMatch(found -> found.what().startsWith(file + " "));
+            if (isReported || replaced.contains(file) || !Files.isRegularFile(file) || !Files.isReadable(file)) {
+                continue;
+            }
+            // For a link in a directory, Consul takes the format from the name of its target.
+            Path named = pathsIn(arguments).contains(file.toFile()) ? file.toAbsolutePath() : file.toRealPath();
+            files.add(named.toFile());
+        }
+        if (!files.isEmpty()) {
+            ask(arguments.configFormat(), files, "");
+        }
+    }
+
+    private static List<File> pathsIn(AgentArguments arguments) {
+        return arguments.all("config-file", "config-dir").map(File::new).toList();
+    }
+
+    private void ask(String format, List<File> files, String input) throws IOException {
+        Path consul = Executables.find(context.settings().environment(), "consul")
+                .orElseThrow(() -> new IOException("it is not on the PATH"));
+        requireRoom(input.length() + files.stream().mapToLong(File::length).sum());
+        List<String> command = new ArrayList<>(List.of(consul.toString(), "validate", "-config-format=" + format));
+        files.forEach(file -> command.add(file.toString()));
+        CommandRunner.Result result = CommandRunner.runWithInput(command, input);
+        String output = result.output();
+        for (File file : files) {
+            String[] parts = output.split(Pattern.quote(FAILED + "failed to parse " + file + ": "), 2);
+            if (parts.length == 2) {
+                refused.add(refusal(file.toString(), parts[1]));
+                return;
+            }
+        }
+        // Consul's errors in opening and reading a file begin with "config:".
+        boolean failedAfterParsing = output.contains(FAILED) && !output.contains(FAILED + "config:");
+        if (result.exitCode() != 0 && !failedAfterParsing) {
+            throw new IOException("it ended with exit code " + result.exitCode());
+        }
+    }
+
+    private static Problem refusal(String file, String reason) {
+        String source = file.equals(STDIN) ? Variables.CONSUL_LOCAL_CONFIG.name() : file;
+        String masked = QUOTED.matcher(reason.strip()).replaceAll("***");
+        return new Problem(
+                "Consul refuses " + source + ": " + masked,
+                "correct it before the agent's next start or reload, and check again");
+    }
+
+    /// Under a tight limit the kernel kills nothing, but drops the agent's code from the page cache.
+    private void requireRoom(long bytes) throws IOException {
+        CgroupMemory cgroup = CgroupMemory.read(context.proc());
+        Optional<CgroupMemory.Limit> limit = cgroup.limit();
+        if (limit.isEmpty() && cgroup.mayHideLimit()) {
+            limit = TaskMemory.ask(context.settings().metadata());
+        }
+        long used = cgroup.anonymousMebibytes().orElse(ASSUMED_USE_MIB);
+        long needed = used + ROOM_MIB + ((bytes * HEAP_PER_BYTE) >> 20);
+        if (limit.isPresent() && limit.get().mebibytes() < needed) {
+            throw new IOException("that needs a memory limit of " + needed + " MiB, not "
+                    + limit.get().mebibytes());
+        }
+    }
+}
