@@ -37,9 +37,11 @@ public record SettingsExam(
         others.forEach(problem -> report.problem("settings", problem));
         if (others.isEmpty()) {
             boolean server = planned.role().equals(Optional.of(AgentRole.SERVER));
-            String verdict = ofConsul.obstacle().isEmpty() ? "valid" : "no mistake found";
-            report.ok("settings", verdict + " for a " + (server ? "server" : "client"));
-            ofConsul.obstacle().ifPresent(why -> report.skipped("settings", "files not fully checked: " + why));
+            String role = server ? "server" : "client";
+            String verdict = ofConsul.obstacle()
+                    .map(why -> "no mistake found for a " + role + "; files not fully checked: " + why)
+                    .orElse("valid for a " + role);
+            report.ok("settings", verdict);
         }
     }
 
