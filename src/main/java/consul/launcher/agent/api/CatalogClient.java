@@ -96,19 +96,25 @@ public record CatalogClient(ConsulClient agent, Token token) {
         return agent.transport().send(authorized(request), response -> at(LOCAL_SERVICE_ID, idsIn(response)));
     }
 
-    /// Empty if the catalog lacks the node, or hides it. `/v1/catalog/node` won't do: it applies ACLs to a service's
-    /// id, while the agent applies them to its name (`filterNodeServices` in Consul's source).
+    /// Denied if the leader says that it hides the node. Empty if the catalog lacks the node, or hides it silently.
+    /// `/v1/catalog/node` won't do: it applies ACLs to a service's id, while the agent applies them to its name
+    /// (`filterNodeServices` in Consul's source).
     public ApiAnswer<Optional<Entry>> entry(String node) {
         ApiRequest request =
                 get("/v1/catalog/node-services/" + encode(node) + "?leader").needing(AclRule.NODE_READ);
-        return agent.transport().send(authorized(request), CatalogClient::entryIn);
+        return agent.transport()
+                .send(authorized(request), CatalogClient::entryIn)
+                .then(answer -> answer);
     }
 
-    private static Optional<Entry> entryIn(Response response) throws IOException, JsonException {
+    private static ApiAnswer<Optional<Entry>> entryIn(Response response) throws IOException, JsonException {
         Map<String, String> ids = idsIn(response);
         boolean isFiltered = Boolean.parseBoolean(response.header(FILTERED));
-        return Optional.ofNullable(ids.get("/Node/ID"))
+        Optional<Entry> entry = Optional.ofNullable(ids.get("/Node/ID"))
                 .map(id -> new Entry(id, at(CATALOG_SERVICE_ID, ids), isFiltered));
+        return entry.isEmpty() && isFiltered
+                ? new ApiAnswer.Denied<>(AclRule.NODE_READ.text())
+                : new ApiAnswer.Ok<>(entry);
     }
 
     public ApiAnswer<Optional<SerfHealth>> serfHealth(String node) {
@@ -127,12 +133,21 @@ public record CatalogClient(ConsulClient agent, Token token) {
 
     /// Whether the agent shows the token each service that no rule names.
     public ApiAnswer<Boolean> agentShowsServices(LocalNode node) {
+        return agentAllows(node, AclRule.SERVICE_READ, "");
+    }
+
+    /// Whether the token may read this node, by the agent's ACL settings.
+    public ApiAnswer<Boolean> agentShowsNode(LocalNode node) {
+        return agentAllows(node, AclRule.NODE_READ, node.name());
+    }
+
+    private ApiAnswer<Boolean> agentAllows(LocalNode node, AclRule rule, String name) {
         if (!node.hasAcls()) {
             return new ApiAnswer.Ok<>(true);
         }
-        List<AclRule> rules = List.of(AclRule.SERVICE_READ);
+        List<AclRule> rules = List.of(rule);
         return agent.transport()
-                .text(authorized(AclRule.request(rules, "")), text -> AclRule.denied(rules, text))
+                .text(authorized(AclRule.request(rules, name)), text -> AclRule.denied(rules, text))
                 .map(Set::isEmpty);
     }
 

@@ -131,6 +131,10 @@ public final class CatalogProbe {
         }
 
         private ApiAnswer<CatalogObservation> unlessAgentHides(CatalogObservation seen) {
+            if (seen.entry().isEmpty()) {
+                // The leader doesn't always say that it hides the node: not before Consul 1.11, nor without a token.
+                return client.agentShowsNode(seen.node()).then(shows -> shows ? new ApiAnswer.Ok<>(seen) : hidden());
+            }
             if (!seen.has(Difference.Kind.LEFTOVER_SERVICE)) {
                 return new ApiAnswer.Ok<>(seen);
             }

@@ -97,6 +97,19 @@ final class CatalogProbeConsulIT extends CatalogFaults {
     }
 
     @Test
+    void knowsNothingIfTheTokenMayReadOnlyTheServersNodes() {
+        String server = withAcls.agents().getFirst().spec().id();
+        String rules =
+                "agent_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' } node '%s' { policy = 'read' }";
+        Token narrow = createToken(rules.formatted(server));
+        String agentToken = createToken(ofAgents("")).secret();
+        LocalAgent client = start(withAcls, 37, narrow.secret(), acls("deny", "agent = '" + agentToken + "'"));
+        register(client, "hidden");
+
+        assertInstanceOf(ApiAnswer.Denied.class, observe(client));
+    }
+
+    @Test
     void knowsNothingIfOnlyTheServersHaveAcls() {
         assertInstanceOf(ApiAnswer.Denied.class, observe(start(withAcls, 33, "")));
     }

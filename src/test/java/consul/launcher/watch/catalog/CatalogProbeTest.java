@@ -25,6 +25,10 @@ final class CatalogProbeTest {
 
     private static final String SELF = "/v1/agent/self";
     private static final String SERVICES = "/v1/agent/services";
+    private static final String AUTHORIZE = "/v1/internal/acl/authorize";
+    private static final String ALLOWED = json("[{'Allow': true}]");
+    private static final String NOT_ALLOWED = json("[{'Allow': false}]");
+    private static final String WITHOUT_NODE = json("{'Node': null, 'Services': null}");
     private static final String WEB = json("{'web': {'ID': 'web'}}");
     private static final String WITHOUT_SERVICES =
             json("{'Node': {'ID': 'id-1', 'Meta': {'ID': 'x'}}, 'Services': null}");
@@ -66,13 +70,28 @@ final class CatalogProbeTest {
 
     @Test
     void knowsNothingOfAServiceThatTheLeaderMayHaveHidden() {
-        MockResponse filtered = reply(200, WITHOUT_SERVICES)
-                .newBuilder()
-                .addHeader("X-Consul-Results-Filtered-By-ACLs", "true")
-                .build();
-        agent.onAsked = _ -> agent.next.put(entry + "?leader", filtered);
+        filterEntryTo(WITHOUT_SERVICES);
         agent.keys.put(SERVICES, WEB);
 
+        assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
+    }
+
+    @Test
+    void knowsNothingOfANodeThatTheLeaderHasFilteredOut() {
+        filterEntryTo(WITHOUT_NODE);
+
+        assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
+    }
+
+    @Test
+    void callsANodeMissingOnlyIfTheTokenMayReadIt() {
+        agent.denied.add(SELF);
+        agent.keys.put(entry, WITHOUT_NODE);
+
+        agent.keys.put(AUTHORIZE, ALLOWED);
+        assertEquals(Set.of(Difference.SERF_HEALTH), differences());
+
+        agent.keys.put(AUTHORIZE, NOT_ALLOWED);
         assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
     }
 
@@ -107,6 +126,14 @@ final class CatalogProbeTest {
         agent.keys.put(entry, text);
 
         assertInstanceOf(ApiAnswer.Refused.class, probe.observe());
+    }
+
+    private void filterEntryTo(String body) {
+        MockResponse filtered = reply(200, body)
+                .newBuilder()
+                .addHeader("X-Consul-Results-Filtered-By-ACLs", "true")
+                .build();
+        agent.onAsked = _ -> agent.next.put(entry + "?leader", filtered);
     }
 
     private Set<Difference> differences() {
