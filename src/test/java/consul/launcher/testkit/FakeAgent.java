@@ -130,8 +130,12 @@ public final class FakeAgent implements AutoCloseable {
 
     /// As the launcher opens the agent that it started.
     public ConsulClient own(ExpectedNode node) {
+        return own(node, host);
+    }
+
+    public ConsulClient own(ExpectedNode node, String hostName) {
         return ConsulClient.own(
-                ApiLocation.fixed(new ConsulApiSettings.Address.Tcp(false, host, server.getPort())),
+                ApiLocation.fixed(new ConsulApiSettings.Address.Tcp(false, hostName, server.getPort())),
                 ConsulApiSettings.from(new Environment(Map.of())),
                 node,
                 Duration.ofSeconds(30),

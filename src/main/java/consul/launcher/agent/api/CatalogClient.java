@@ -65,6 +65,12 @@ public record CatalogClient(ConsulClient agent, Token token) {
         return answer.then(node -> agent.unlessForeign(node.id(), answer));
     }
 
+    /// As [#self], but first asks whether the token may read this node's agent. Consul logs no denial for that.
+    public ApiAnswer<LocalNode> selfIfAllowed(LocalNode node) {
+        return agentAllows(node, AclRule.AGENT_READ, node.name())
+                .then(allows -> allows ? self() : new ApiAnswer.Denied<>(AclRule.AGENT_READ.text()));
+    }
+
     private static LocalNode localNode(JsonNode self) throws JsonException {
         return new LocalNode(
                 Json.text(self.path("Config"), "NodeName"),

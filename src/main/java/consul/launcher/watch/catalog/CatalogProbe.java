@@ -25,7 +25,7 @@ public final class CatalogProbe {
     private final WithToken launcherToken;
     private final WithToken defaultToken;
 
-    /// Consul logs each denial of `/v1/agent/self`, so it isn't asked again where the members tell the same.
+    /// Consul logs each denial of `/v1/agent/self`, so it isn't asked again unless it is needed and allowed.
     private boolean isSelfDenied;
 
     /// @param expected identifies the agent for a token without the rule `agent`
@@ -44,7 +44,7 @@ public final class CatalogProbe {
     }
 
     private ApiAnswer<LocalNode> identify(CatalogClient client) {
-        Optional<String> id = expected.id().filter(_ -> isOnThisHost(agent.address()));
+        Optional<String> id = expected.id();
         if (id.isEmpty()) {
             return client.self();
         }
@@ -55,7 +55,8 @@ public final class CatalogProbe {
             }
             isSelfDenied = true;
         }
-        return client.member(id.get());
+        ApiAnswer<LocalNode> member = client.member(id.get());
+        return isOnThisHost(agent.address()) ? member : member.then(client::selfIfAllowed);
     }
 
     /// Another host's agent would list this node among its members too, but has other services.

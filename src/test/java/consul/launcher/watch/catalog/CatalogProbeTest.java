@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,22 @@ final class CatalogProbeTest {
         assertEquals(1, differences().size());
         assertEquals(1, differences().size());
         assertEquals(1, agent.asked(SELF));
+    }
+
+    @Test
+    void repeatsADeniedRequestAtAHostNameOnlyOnceItIsAllowed() {
+        var expected = new ExpectedNode(Optional.of(agent.id), Path.of("unused"));
+        var named = new CatalogProbe(agent.own(expected, "agent.test"), expected);
+        agent.denied.add(SELF);
+        agent.keys.put(AUTHORIZE, NOT_ALLOWED);
+        for (int i = 0; i < 20; i++) {
+            assertInstanceOf(ApiAnswer.Denied.class, named.observe());
+        }
+        assertEquals(1, agent.asked(SELF));
+
+        agent.denied.clear();
+        agent.keys.put(AUTHORIZE, ALLOWED);
+        assertTrue(Stream.generate(named::observe).limit(20).anyMatch(ApiAnswer.Ok.class::isInstance));
     }
 
     @Test
