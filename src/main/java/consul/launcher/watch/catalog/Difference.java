@@ -52,7 +52,7 @@ record Difference(Kind kind, String id) {
             case LEFTOVER_SERVICE ->
                 new Problem(
                         "has services there that the agent doesn't have (" + ids + ")",
-                        "with ACLs, check that the agent token exists, and may write this node and read its services: replace the token, widen its policy, or give -node a name that it covers; a restart alone doesn't help");
+                        "if a program registers them through the catalog, make it use this agent's API, or a node name that no agent has; with ACLs, check that the agent token exists, and may write this node and read its services: replace the token, widen its policy, or give -node a name that it covers; a restart alone doesn't help");
             case MISSING_SERVICE ->
                 new Problem(
                         "lacks services there that the agent has (" + ids + ")",
