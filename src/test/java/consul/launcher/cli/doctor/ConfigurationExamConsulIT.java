@@ -153,7 +153,7 @@ final class ConfigurationExamConsulIT {
 
     private void assertUnchecked() {
         String rows = doctor();
-        assertTrue(rows.matches("ok .*\n- .*"), rows);
+        assertTrue(rows.matches("ok .*; files not fully checked: .*"), rows);
         assertFalse(rows.contains("valid"), rows);
     }
 
