@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
@@ -14,12 +15,13 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.status.MissingVoters;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
 record OutageSurvey(LauncherContext context) {
 
-    /// A server names its leader from memory.
-    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
+    /// For what a server answers from memory.
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
     /// Without a leader, an agent can take 7 s to describe itself.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -30,16 +32,8 @@ record OutageSurvey(LauncherContext context) {
 
     /// Empty if the agent knows a leader, or can't be asked. `doctor` says why it can't.
     Optional<ServerAnswers> answersWithoutLeader() {
-        try {
-            ConsulApiSettings settings = ReadyCommand.settings(context.settings());
-            var agent = new ConsulClient(ApiLocator.api(settings, AgentLocator.running(context)), settings, TIMEOUT);
-            ApiAnswer<String> leader =
-                    new Deadline(LEADER_TIMEOUT).ask(agent::leader).join();
-            boolean hasNoLeader = leader instanceof ApiAnswer.Ok(String address) && address.isEmpty();
-            return hasNoLeader ? Optional.of(ServerAnswers.take(agent, new Deadline(TIMEOUT))) : Optional.empty();
-        } catch (LaunchException | TlsException e) {
-            return Optional.empty();
-        }
+        return agent().filter(OutageSurvey::knowsNoLeader)
+                .map(agent -> ServerAnswers.take(agent, new Deadline(TIMEOUT)));
     }
 
     /// Empty for a server that is locked out: the voters are missing only from its own gossip pool.
@@ -50,6 +44,37 @@ record OutageSurvey(LauncherContext context) {
                 .published()
                 .filter(health -> health.condition().state() == AgentCondition.LOCKED_OUT)
                 .isPresent();
-        return isLockedOut ? Optional.empty() : MissingVoters.of(answers);
+        if (isLockedOut) {
+            return Optional.empty();
+        }
+        return MissingVoters.of(answers).filter(voters -> voters.areAllListed() || !mayHideMembers());
+    }
+
+    private static boolean knowsNoLeader(ConsulClient agent) {
+        ApiAnswer<String> leader =
+                new Deadline(SHORT_TIMEOUT).ask(agent::leader).join();
+        return leader instanceof ApiAnswer.Ok(String address) && address.isEmpty();
+    }
+
+    /// Consul leaves out the members that the token may not read, although they may be alive.
+    private boolean mayHideMembers() {
+        Optional<ConsulClient> agent = agent();
+        if (agent.isEmpty()) {
+            return false;
+        }
+        ApiAnswer<Set<AclRule>> lacking = new Deadline(SHORT_TIMEOUT)
+                .ask(() -> agent.get().lacking(Set.of(AclRule.NODE_READ), ""))
+                .join();
+        return lacking instanceof ApiAnswer.Ok(Set<AclRule> rules) && !rules.isEmpty();
+    }
+
+    private Optional<ConsulClient> agent() {
+        try {
+            ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+            return Optional.of(
+                    new ConsulClient(ApiLocator.api(settings, AgentLocator.running(context)), settings, TIMEOUT));
+        } catch (LaunchException | TlsException e) {
+            return Optional.empty();
+        }
     }
 }

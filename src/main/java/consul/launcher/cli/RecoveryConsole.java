@@ -6,6 +6,7 @@ import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
+import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.host.container.DataDirectoryLock;
 import consul.launcher.operator.recovery.ApplyOrder;
@@ -63,9 +64,11 @@ final class RecoveryConsole {
             var survey = new OutageSurvey(context);
             Optional<ServerAnswers> outage = survey.answersWithoutLeader();
             Optional<OutageReport> report = OutageReport.read(files);
-            outage.ifPresent(answers -> context.print(text.outage(survey.in(answers), report)));
-            boolean isUnreported =
-                    outage.isPresent() && report.isEmpty() && whyUnwatched().isEmpty();
+            boolean isWatched = whyUnwatched().isEmpty();
+            boolean makesPlans = isWatched
+                    && (report.isPresent() || context.settings().recovery().mode() != RecoveryMode.OFF);
+            outage.ifPresent(answers -> context.print(text.outage(survey.in(answers), report, makesPlans)));
+            boolean isUnreported = outage.isPresent() && report.isEmpty() && isWatched;
             print(isUnreported ? RecoveryStatusText.NO_REPORT_YET : describe(report));
             return print("\n" + status.directory() + snapshots());
         });

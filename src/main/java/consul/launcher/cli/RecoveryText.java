@@ -17,11 +17,17 @@ record RecoveryText(Terminal terminal) {
     /// A line's indentation, or a row's name with the gap behind it.
     private static final Pattern LEAD = Pattern.compile("^(?:\\S.{0,13}  )? *");
 
+    private static final String IF_UNWATCHED =
+            "ask on a server whose launcher watches the quorum. If there is none, see " + Docs.page("recovery.md");
+
     /// The first lines in an outage: who is missing, and the safest next step.
-    String outage(Optional<MissingVoters> voters, Optional<OutageReport> report) {
+    ///
+    /// @param isWatched whether a launcher watches the quorum here, so that the report is current
+    String outage(Optional<MissingVoters> voters, Optional<OutageReport> report, boolean isWatched) {
         String what =
                 voters.map(MissingVoters::describe).orElse("this agent knows none, and can't name a missing voter");
-        String step = nextStep(voters.isPresent(), report);
+        String step =
+                isWatched ? nextStep(voters.isPresent(), report) : afterFirstStep(voters.isPresent(), IF_UNWATCHED);
         return terminal.row().cell("no leader:", 0, Tone.BAD).finding(what, step) + "\n";
     }
 
@@ -31,6 +37,10 @@ record RecoveryText(Terminal terminal) {
         }
         boolean hasStep = report.isPresent() && report.get().text().contains(Decision.Blocked.NEXT);
         String step = hasStep ? "take the step below" : "ask again in a minute, and see " + Docs.runbook("no-leader");
+        return afterFirstStep(areVotersMissing, step);
+    }
+
+    private static String afterFirstStep(boolean areVotersMissing, String step) {
         return areVotersMissing ? MissingVoters.FIRST_STEP + ". If they are gone for good, " + step : step;
     }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,6 @@ final class DiagnosisTest {
     @AutoClose
     private final FakeAgent leader = FakeAgent.at("c", "127.0.195.3", own.port());
 
-    @AutoClose
     private DataDirectoryLock launcher;
 
     private final CommandLine line = new CommandLine();
@@ -75,6 +75,11 @@ final class DiagnosisTest {
                 Files.createDirectory(home.resolve("config")).toString());
         line.variables.put("CONSUL_HTTP_ADDR", own.url());
         line.variables.put("CONSUL_METADATA", "none");
+    }
+
+    @AfterEach
+    void endLauncher() {
+        launcher.close();
     }
 
     /// The switches make a new condition a compile error here.
@@ -130,7 +135,7 @@ final class DiagnosisTest {
         run(command);
 
         String beginning = "[a-z: ]*no leader: 1 of 3 voters is alive; missing: i-0000000b, i-0000000c"
-                + " → keep the remaining servers running, and start the missing ones again.*";
+                + " → keep the remaining servers running, and start the missing ones again.*security group.*";
         assertTrue(said().replaceAll("\\s+", " ").matches(beginning), this::said);
         assertFalse(said().contains("there is a leader"), this::said);
     }
@@ -154,6 +159,56 @@ final class DiagnosisTest {
 
         assertTrue(said().startsWith("no leader: "), this::said);
         assertFalse(said().contains("there is a leader"), this::said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnlistedVoterIsMissingOnlyIfTheTokenReadsAllNodes(boolean readsNodes) {
+        loseQuorum();
+        own.members = List.of(own.as(Member.Status.ALIVE));
+        own.keys.put("/v1/internal/acl/authorize", "[{\"Allow\": " + readsNodes + "}]");
+
+        run("recovery status");
+
+        assertEquals(readsNodes, said().contains("missing: " + follower.raftAddress()), this::said);
+    }
+
+    @Test
+    void recoveryStatusAdvisesNoWaitWhereNoPlanCanCome() {
+        loseQuorum();
+        line.variables.put("CONSUL_QUORUM_RECOVERY", "off");
+
+        run("recovery status");
+
+        line.out.assertHas("gone for good, ask on a server whose launcher watches the quorum");
+    }
+
+    @Test
+    void doctorNamesAClosedApiOfAnAgentThatWasLockedOut() throws IOException {
+        publish(AgentCondition.LOCKED_OUT);
+        own.close();
+
+        assertEquals(1, run("doctor"));
+
+        assertTrue(said().lines().anyMatch(row -> row.matches("agent +problem .*CONSUL_HTTP_ADDR.*")), this::said);
+    }
+
+    @Test
+    void doctorPassesIfTheOutageEndsWhileItRuns() {
+        List<Member> alive = own.members;
+        own.leader = "";
+        own.members = List.of(own.as(Member.Status.ALIVE));
+        line.clock = () -> {
+            if (said().contains("missing:")) {
+                own.members = alive;
+                own.leader = leader.raftAddress();
+            }
+            return NOW;
+        };
+
+        assertEquals(0, run("doctor"), this::said);
+
+        line.out.assertHas("was elected meanwhile");
     }
 
     @Test

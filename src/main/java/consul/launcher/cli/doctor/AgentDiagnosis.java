@@ -36,7 +36,9 @@ public record AgentDiagnosis(
 
     /// A client that the servers refuse retries each request for 7 s, and so only seems to hang.
     boolean answers() {
-        return patient.leader() instanceof ApiAnswer.Ok || isRefused();
+        ApiAnswer<String> answer = patient.leader();
+        boolean wasAccepted = answer.isLate() || answer instanceof ApiAnswer.Refused;
+        return answer instanceof ApiAnswer.Ok || (wasAccepted && isRefused());
     }
 
     boolean isRefused() {
@@ -68,7 +70,7 @@ public record AgentDiagnosis(
         }
         if (reasons.isEmpty()) {
             // The agent is ready by now, so the launcher's finding may be some seconds out of date.
-            reasons.add("the last health check found that " + condition.reason());
+            reasons.add("the latest check found that " + condition.reason());
         } else if (condition != AgentCondition.WORKING && condition != AgentCondition.WAITING) {
             reasons.add(condition.reason());
         }
@@ -76,6 +78,9 @@ public record AgentDiagnosis(
     }
 
     private String remedy() {
+        if (!answers() && isRefused()) {
+            return IF_CLOSED;
+        }
         return switch (condition) {
             case WORKING, WAITING, NO_SERVER, API_CLOSED, CLIENT_CLOSED, HUNG -> remedyOfObservation();
             case LOCKED_OUT, CUT_OFF, VOTE_UNKNOWN -> condition.hint();

@@ -90,7 +90,7 @@ public record AgentExam(
             reportMissingLeader(diagnosis, servers);
             return;
         }
-        report.ok("leader", diagnosis.patient().knownLeader().orElseThrow());
+        reportLeader(diagnosis.patient().knownLeader().orElseThrow());
         reportHealth(diagnosis);
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
@@ -134,6 +134,14 @@ public record AgentExam(
                     "more are alive than the cluster expects, and no gossip key (CONSUL_ENCRYPT) keeps another"
                             + " cluster out",
                     "unless servers are being replaced, " + runbook);
+        }
+    }
+
+    private void reportLeader(String address) {
+        if (report.hasProblem("leader")) {
+            report.ended("leader", address + " was elected meanwhile, so the outage is over");
+        } else {
+            report.ok("leader", address);
         }
     }
 

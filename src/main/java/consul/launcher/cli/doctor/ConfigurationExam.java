@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 final class ConfigurationExam {
 
     private static final String FAILED = "Config validation failed: ";
+    private static final String HIDDEN = "***";
     private static final String STDIN = "/dev/stdin";
 
     /// The heap of `consul validate` (16 MiB in 1.23), and the code of Consul and the JVMs, which must stay in the
@@ -151,7 +152,7 @@ final class ConfigurationExam {
 
     private static Problem refusal(String file, String reason) {
         String source = file.equals(STDIN) ? Variables.CONSUL_LOCAL_CONFIG.name() : file;
-        String masked = QUOTED.matcher(reason.strip()).replaceAll("***");
+        String masked = QUOTED.matcher(reason.strip()).replaceAll(HIDDEN);
         return new Problem(
                 "Consul refuses " + source + ": " + masked,
                 "correct it before the agent's next start or reload, and check again");

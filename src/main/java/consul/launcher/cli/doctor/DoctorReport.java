@@ -80,6 +80,12 @@ public final class DoctorReport {
         return withProblem.isEmpty() ? 0 : 1;
     }
 
+    /// Reports that the topic's earlier problem has ended while `doctor` ran, so that it doesn't count.
+    void ended(String topic, String seen) {
+        withProblem.remove(topic);
+        ok(topic, seen);
+    }
+
     boolean hasProblem(String topic) {
         return withProblem.contains(topic);
     }

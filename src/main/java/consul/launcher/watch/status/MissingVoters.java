@@ -13,7 +13,8 @@ public record MissingVoters(List<RaftServer> voters, List<Member> members) {
 
     /// The only step that loses no write, so it comes before any recovery.
     public static final String FIRST_STEP =
-            "keep the remaining servers running, and start the missing ones again, or reconnect them";
+            "keep the remaining servers running, and start the missing ones again. If they already run, check the"
+                    + " security group (TCP 8300, TCP and UDP 8301) and the gossip key";
 
     public static final String REMEDY =
             FIRST_STEP + ". If they are gone for good, run 'consul-launcher recovery status' on a remaining server";
@@ -29,6 +30,11 @@ public record MissingVoters(List<RaftServer> voters, List<Member> members) {
 
     public List<RaftServer> missing() {
         return voters.stream().filter(voter -> !isAlive(voter)).toList();
+    }
+
+    /// Whether gossip has an entry for each voter, be it alive or failed.
+    public boolean areAllListed() {
+        return voters.stream().allMatch(voter -> membersOf(voter).findAny().isPresent());
     }
 
     public int alive() {
