@@ -1,6 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
@@ -15,7 +14,6 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.status.MissingVoters;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
 record OutageSurvey(LauncherContext context) {
@@ -58,14 +56,10 @@ record OutageSurvey(LauncherContext context) {
 
     /// Consul leaves out the members that the token may not read, although they may be alive.
     private boolean mayHideMembers() {
-        Optional<ConsulClient> agent = agent();
-        if (agent.isEmpty()) {
-            return false;
-        }
-        ApiAnswer<Set<AclRule>> lacking = new Deadline(SHORT_TIMEOUT)
-                .ask(() -> agent.get().lacking(Set.of(AclRule.NODE_READ), ""))
-                .join();
-        return lacking instanceof ApiAnswer.Ok(Set<AclRule> rules) && !rules.isEmpty();
+        return agent().map(agent ->
+                        new Deadline(SHORT_TIMEOUT).ask(agent::mayHideMembers).join())
+                .flatMap(ApiAnswer::toOptional)
+                .orElse(false);
     }
 
     private Optional<ConsulClient> agent() {

@@ -26,7 +26,7 @@ public record CatalogClient(ConsulClient agent, Token token) {
     private static final Pattern CATALOG_SERVICE_ID = Pattern.compile("/Services/[0-9]+/ID");
 
     /// Sent since Consul 1.11, but not for the anonymous token.
-    private static final String FILTERED = "X-Consul-Results-Filtered-By-ACLs";
+    static final String FILTERED = "X-Consul-Results-Filtered-By-ACLs";
 
     public enum Token {
         LAUNCHER,

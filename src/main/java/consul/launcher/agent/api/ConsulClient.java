@@ -232,6 +232,17 @@ public final class ConsulClient {
         return !hasRecoveryToken || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
     }
 
+    /// Whether ACLs may leave somebody out of [#members]. Consul doesn't say so before 1.11, or without a token, so the
+    /// token's rule for nodes in general counts too.
+    public ApiAnswer<Boolean> mayHideMembers() {
+        ApiAnswer<Boolean> filtered =
+                transport.send(MEMBERS, response -> Boolean.parseBoolean(response.header(CatalogClient.FILTERED)));
+        if (filtered.toOptional().orElse(false)) {
+            return filtered;
+        }
+        return lacking(Set.of(AclRule.NODE_READ), "").map(rules -> !rules.isEmpty());
+    }
+
     /// The gossip pool of the datacenter. Consul doesn't deny this request, but leaves out the members that the token
     /// may not see. An agent is always a member itself, so an empty list means that access is denied.
     public ApiAnswer<List<Member>> members() {

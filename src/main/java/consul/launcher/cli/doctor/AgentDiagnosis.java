@@ -61,6 +61,9 @@ public record AgentDiagnosis(
 
     /// Call unless [#isSound].
     Problem problem() {
+        if (isRefused() && answers()) {
+            return new Problem(condition.reason(), remedy());
+        }
         Set<String> reasons = new LinkedHashSet<>();
         Readiness.problem(patient).ifPresent(reasons::add);
         if (seen.fault().isPresent()) {
