@@ -99,7 +99,7 @@ final class RestoreConsulIT extends WithSnapshots {
         Files.move(away, store());
 
         server.awaitLog("the new cluster has data of its own already: key new");
-        awaitCheck(server, "critical", "restore latest, which erases all that this cluster holds");
+        awaitCheck(server, "critical", "restore latest', which erases all that this cluster holds");
         assertTrue(has(server, "new"));
         assertEquals(snapshots, stored(""));
     }

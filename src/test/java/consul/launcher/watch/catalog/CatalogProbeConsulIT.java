@@ -100,8 +100,9 @@ final class CatalogProbeConsulIT extends CatalogFaults {
     void knowsNothingIfTheTokenMayReadOnlyTheServersNodes() {
         String server = withAcls.agents().getFirst().spec().id();
         String rules =
-                "agent_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' } node '%s' { policy = 'read' }";
-        Token narrow = createToken(rules.formatted(server));
+                "agent_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' } node '%s' { policy = 'read' }"
+                        .formatted(server);
+        Token narrow = createToken(rules);
         String agentToken = createToken(ofAgents("")).secret();
         LocalAgent client = start(withAcls, 37, narrow.secret(), acls("deny", "agent = '" + agentToken + "'"));
         register(client, "hidden");
