@@ -8,8 +8,8 @@ import consul.launcher.operator.task.Obstacle;
 public enum BlockedReason implements Obstacle {
     ACL_DENIED(
             "the token may not read what is needed",
-            Advice.BRING_BACK + "set CONSUL_HTTP_TOKEN to a token that has the rule {} and works without a leader, or"
-                    + " finish a token's rotation here" + Advice.RESTARTS),
+            Advice.BRING_BACK + "set CONSUL_HTTP_TOKEN to a token that has the rule {} and works without a leader;"
+                    + " during a token's rotation, restart this server with the new one" + Advice.RESTARTS),
     NO_LOCAL_ANSWER(
             "the local agent did not report its raft state",
             "read Consul's own log on this instance; once the agent answers, this is tried again"),
@@ -97,8 +97,9 @@ public enum BlockedReason implements Obstacle {
 
         static final String BRING_BACK = "start the missing servers again. Only if they are gone for good, ";
 
-        static final String RESTARTS = ". That needs a restart of this server, so lookups can fail until the recovery."
-                + " Before the restart, save its data with 'consul snapshot save -stale FILE'";
+        static final String RESTARTS =
+                ". A new setting needs a restart of this server, so lookups can fail until the recovery."
+                        + " Before the restart, save its data with 'consul snapshot save -stale FILE'";
 
         private Advice() {}
     }
