@@ -34,7 +34,8 @@ public record RecoveryLedger(
         Optional<ObservationSpan> listed,
         Optional<Instant> completeAt) {
 
-    /// A number of terminated instances. Each takes about 90 bytes of the file.
+    /// A number of terminated instances. Each takes about 90 bytes of the file. The file may have 1 MiB, which is
+    /// enough for 5,000 servers and their proofs of death.
     private static final int PRUNED_ABOVE = 1000;
 
     public RecoveryLedger {
