@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// The program behind `bin/drill`: `Main LAUNCHER CONSUL DIRECTORY [--all | --faults | --scenario NAME…]
-/// [--check] [--defaults] [--without] [--times N] [--at-once N] [--seed N] [--mixed LAUNCHER]
+/// [--except NAME…] [--check] [--defaults] [--without] [--times N] [--at-once N] [--seed N] [--mixed LAUNCHER]
 /// [--dual-stack | --half-ipv4]`.
 public final class Main {
 
@@ -34,6 +34,7 @@ public final class Main {
 
     public static void main(String[] args) {
         List<Scenario> scenarios = new ArrayList<>();
+        List<Scenario> excepted = new ArrayList<>();
         boolean defaults = false;
         boolean check = false;
         boolean hooks = true;
@@ -56,10 +57,11 @@ public final class Main {
                 case "--dual-stack" -> network = Run.Network.DUAL_STACK;
                 case "--half-ipv4" -> network = Run.Network.HALF_IPV4;
                 case "--scenario" -> {
-                    scenarios.add(Arrays.stream(Scenario.values())
-                            .filter(scenario -> scenario.label().equals(value))
-                            .findFirst()
-                            .orElseGet(Main::usage));
+                    scenarios.add(named(value));
+                    i++;
+                }
+                case "--except" -> {
+                    excepted.add(named(value));
                     i++;
                 }
                 case "--times" -> {
@@ -87,9 +89,10 @@ public final class Main {
                 default -> usage();
             }
         }
-        List<Scenario> chosen = scenarios.isEmpty()
-                ? List.of(Scenario.MAJORITY)
-                : scenarios.stream().distinct().toList();
+        List<Scenario> chosen = choose(scenarios, excepted);
+        if (chosen.isEmpty()) {
+            usage();
+        }
         List<Run> runs = new ArrayList<>();
         for (Scenario scenario : chosen) {
             for (int repetition = 0; repetition < times; repetition++) {
@@ -110,6 +113,21 @@ public final class Main {
             }
         }
         System.exit(exitCode);
+    }
+
+    private static Scenario named(String label) {
+        return Arrays.stream(Scenario.values())
+                .filter(scenario -> scenario.label().equals(label))
+                .findFirst()
+                .orElseGet(Main::usage);
+    }
+
+    private static List<Scenario> choose(List<Scenario> asked, List<Scenario> excepted) {
+        List<Scenario> wanted = asked.isEmpty() ? List.of(Scenario.MAJORITY) : asked;
+        return wanted.stream()
+                .distinct()
+                .filter(scenario -> !excepted.contains(scenario))
+                .toList();
     }
 
     private static int count(String value) {
@@ -174,6 +192,7 @@ public final class Main {
         System.err.println(
                 "  --faults    those in which the operator or the launcher fails, from recovery-kill to backoff");
         System.err.println("  --alarms    those that raise the alarms of cluster.yaml");
+        System.err.println("  --except NAME   without that scenario; at least one must remain");
         System.err.println("  --check     also fails if a figure isn't reached, or a scenario is left out");
         System.err.println("  --defaults  with Consul's and the launcher's default times instead of their minimum");
         System.err.println("  --without   without the lifecycle hooks, where an autoscaling group replaces servers");

@@ -78,6 +78,32 @@ final class ScriptComparisonTest {
         "CLIENTS_FAILED_AT_RESOLVER, 5 5 5 1, false"
     })
     void judgesTheLauncherByTheScriptAtItsBest(Figure changed, String values, boolean isReached) {
+        Goals goals = goalsWith(changed, values);
+
+        Stream<Goals.Goal> all = Stream.of(goals.ofCorrectness(), goals.ofAbsence(), goals.ofHandover())
+                .flatMap(List::stream);
+        assertEquals(isReached, all.allMatch(goal -> goal.value() <= goal.most()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LOST_WRITES, 0 0 0 1, 1",
+        "QUIET_WRONG_ANSWERS, 0 0 0 1, 1",
+        "SERVERS_INCOMPLETE, 0 0 0 1, 1",
+        "SERVERS_FAILED_AT_RESOLVER, 0 0 0 1, 1",
+        "CLIENTS_FAILED_AT_RESOLVER, 0 0 0 1, 1",
+        "SERVERS_FEWEST_VOTERS, 2 3 2 2, 1",
+        "SERVERS_INCOMPLETE, 9 9 9 0, 0",
+        "SERVERS_WRITE_GAP, 9 4 0.3 5, 0",
+        "SERVERS_DURATION, 100 70 150 200, 0",
+        "CLIENTS_WITHOUT_API, 15 15 15 20, 0",
+        "CLIENTS_FAILED_DNS, 184 184 184 240, 0"
+    })
+    void countsLostWritesAndWrongAnswersAsFaultsButNoTime(Figure changed, String values, int faults) {
+        assertEquals(faults, goalsWith(changed, values).faults().size());
+    }
+
+    private static Goals goalsWith(Figure changed, String values) {
         var results = new Results();
         List<Contender> contenders = List.of(Contender.values());
         for (Contender contender : contenders) {
@@ -87,10 +113,6 @@ final class ScriptComparisonTest {
                 results.add(contender, figure, figure == changed ? value : ideal);
             }
         }
-
-        var goals = new Goals(results);
-
-        Stream<Goals.Goal> all = Stream.concat(goals.general().stream(), goals.ofHandover().stream());
-        assertEquals(isReached, all.allMatch(goal -> goal.value() <= goal.most()));
+        return new Goals(results);
     }
 }

@@ -5,9 +5,11 @@ import consul.launcher.drill.load.Caller.Route;
 import consul.launcher.drill.load.KnownService.Verdict;
 import consul.launcher.drill.load.Probe;
 import consul.launcher.drill.stage.Stage;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -23,6 +25,7 @@ final class ComparedRun implements AutoCloseable {
     private final Stage stage;
     private final ComparedCluster cluster;
     private final Results results;
+    private final List<WriteLoad> allWrites = new ArrayList<>();
 
     ComparedRun(Contender contender, Stage stage, Results results) {
         this.contender = contender;
@@ -123,8 +126,17 @@ final class ComparedRun implements AutoCloseable {
         add(Figure.FREEZE_WRITE_GAP, longestGap(writes));
     }
 
+    void countLostWrites() {
+        LocalAgent client = cluster.clients().getFirst();
+        String stored = Eventually.value(() -> "the stored keys", () -> client.get(WriteLoad.STORED_KEYS));
+        long lost = allWrites.stream().mapToLong(writes -> writes.lost(stored)).sum();
+        add(Figure.LOST_WRITES, lost);
+    }
+
     private List<WriteLoad> startWrites() {
-        return cluster.clients().stream().map(WriteLoad::new).toList();
+        List<WriteLoad> writes = cluster.clients().stream().map(WriteLoad::new).toList();
+        allWrites.addAll(writes);
+        return writes;
     }
 
     private static Duration longestGap(List<WriteLoad> writes) {

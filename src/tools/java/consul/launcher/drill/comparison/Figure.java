@@ -20,13 +20,16 @@ enum Figure {
     CLIENTS_FAILED_AT_RESOLVER(Event.CLIENTS, "failed lookups at the resolver"),
     CLIENTS_INCOMPLETE_AT_RESOLVER(Event.CLIENTS, "short or empty answers at the resolver"),
 
-    FREEZE_WRITE_GAP(Event.FREEZE, "seconds without a write");
+    FREEZE_WRITE_GAP(Event.FREEZE, "seconds without a write"),
+
+    LOST_WRITES(Event.ALL, "lost writes");
 
     private enum Event {
         QUIET("quiet time"),
         SERVERS("the servers are deployed"),
         CLIENTS("the clients are deployed"),
-        FREEZE("the leader freezes");
+        FREEZE("the leader freezes"),
+        ALL("all events");
 
         private final String label;
 

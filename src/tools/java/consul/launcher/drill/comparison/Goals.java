@@ -3,7 +3,7 @@ package consul.launcher.drill.comparison;
 import java.time.Duration;
 import java.util.List;
 
-/// What `--check` asks of the launcher's results.
+/// What the comparison asks of the launcher's results.
 record Goals(Results results) {
 
     /// Of the time that the script's deployment takes with `leave_on_terminate`.
@@ -17,20 +17,34 @@ record Goals(Results results) {
     /// A value of the launcher's, and the highest that is allowed.
     record Goal(String name, double value, double most) {}
 
-    /// The goals with any Consul.
-    List<Goal> general() {
-        long lookupsOfStarts = ComparedCluster.CLIENTS * LookupLoad.lookupsIn(LONGEST_START);
+    /// The goals whose miss is a fault, and fails the scenario even without `--check`.
+    List<Goal> ofCorrectness() {
         double fewestVoters = results.lowest(Contender.LAUNCHER, Figure.SERVERS_FEWEST_VOTERS);
         return List.of(
+                inEachRun(Figure.LOST_WRITES, 0),
                 inEachRun(Figure.QUIET_WRONG_ANSWERS, 0),
-                likeScriptsBest(Figure.SERVERS_FAILED_LOOKUPS),
                 inEachRun(Figure.SERVERS_FAILED_AT_RESOLVER, 0),
                 inEachRun(Figure.SERVERS_INCOMPLETE, 0),
                 new Goal("servers without a vote, worst run", ComparedCluster.SERVERS - fewestVoters, 0),
+                inEachRun(Figure.CLIENTS_FAILED_AT_RESOLVER, 0));
+    }
+
+    /// The names of those that are missed.
+    List<String> faults() {
+        return ofCorrectness().stream()
+                .filter(goal -> goal.value() > goal.most())
+                .map(Goal::name)
+                .toList();
+    }
+
+    /// The goals for how long an agent is away, in seconds or in lookups. A busy machine can miss them.
+    List<Goal> ofAbsence() {
+        long lookupsOfStarts = ComparedCluster.CLIENTS * LookupLoad.lookupsIn(LONGEST_START);
+        return List.of(
+                likeScriptsBest(Figure.SERVERS_FAILED_LOOKUPS),
                 likeTunedScript(Figure.CLIENTS_WITHOUT_API, LONGEST_START.toSeconds()),
                 likeTunedScript(Figure.CLIENTS_FAILED_DNS, lookupsOfStarts),
                 likeTunedScript(Figure.CLIENTS_FAILED_HTTP, lookupsOfStarts),
-                inEachRun(Figure.CLIENTS_FAILED_AT_RESOLVER, 0),
                 likeTunedScript(Figure.CLIENTS_INCOMPLETE_AT_RESOLVER, lookupsOfStarts));
     }
 

@@ -17,7 +17,8 @@ public final class ScriptComparison {
             ComparedRun::quietTime,
             ComparedRun::deployServers,
             ComparedRun::deployClients,
-            ComparedRun::freezeLeaders);
+            ComparedRun::freezeLeaders,
+            ComparedRun::countLostWrites);
 
     private final Stage stage;
     private final Results results = new Results();
@@ -35,8 +36,12 @@ public final class ScriptComparison {
         }
         stage.report()
                 .note("medians and ranges, with " + stage.cluster().consul().version() + ":\n\n" + results.table());
-        var goals = new Goals(results);
-        goals.general().forEach(this::check);
+        judge(new Goals(results));
+    }
+
+    private void judge(Goals goals) {
+        goals.ofCorrectness().forEach(this::check);
+        goals.ofAbsence().forEach(this::check);
         if (stage.cluster().consul().isBefore(1, 15)) {
             stage.report()
                     .figure(
@@ -44,6 +49,10 @@ public final class ScriptComparison {
                             "not checked, since this Consul hands no leadership over");
         } else {
             goals.ofHandover().forEach(this::check);
+        }
+        List<String> faults = goals.faults();
+        if (!faults.isEmpty()) {
+            throw new AssertionError("expected none of: " + String.join("; ", faults));
         }
     }
 

@@ -3,6 +3,9 @@ package consul.launcher.drill.comparison;
 import consul.launcher.testkit.LocalAgent;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Writes through one client until it is closed. A write doesn't wait for the one before it, and isn't repeated.
 final class WriteLoad implements AutoCloseable {
+
+    /// Lists the keys that the cluster has of all loads. By default a former leader may answer from its past.
+    static final String STORED_KEYS = "/v1/kv/load/?keys&consistent";
 
     /// Also the shortest time without a write that can be measured.
     private static final Duration PACE = Duration.ofMillis(100);
@@ -20,9 +26,9 @@ final class WriteLoad implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
+    private final List<String> acknowledged = new ArrayList<>();
     private long lastSuccess = System.nanoTime();
     private long longestGap;
-    private int successes;
     private int failures;
 
     WriteLoad(LocalAgent client) {
@@ -31,19 +37,20 @@ final class WriteLoad implements AutoCloseable {
                 () -> threads.execute(this::write), 0, PACE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Consul skips a write that changes nothing, so each has another value.
+    /// Each write has its own key, so that a lost one shows.
     private void write() {
-        String value = Long.toString(System.nanoTime());
-        count(client.put("/v1/kv/load", value, TIMEOUT_MILLIS) == HttpURLConnection.HTTP_OK);
+        String key = "load/" + UUID.randomUUID();
+        int status = client.put("/v1/kv/" + key, "value", TIMEOUT_MILLIS);
+        count(key, status == HttpURLConnection.HTTP_OK);
     }
 
     /// A failure extends the gap too, so that a gap counts even if no success ends it.
-    private synchronized void count(boolean isSuccess) {
+    private synchronized void count(String key, boolean isSuccess) {
         long now = System.nanoTime();
         longestGap = Math.max(longestGap, now - lastSuccess);
         if (isSuccess) {
             lastSuccess = now;
-            successes++;
+            acknowledged.add(key);
         } else {
             failures++;
         }
@@ -54,7 +61,12 @@ final class WriteLoad implements AutoCloseable {
     }
 
     synchronized boolean hasSucceeded() {
-        return successes > 0;
+        return !acknowledged.isEmpty();
+    }
+
+    /// How many acknowledged writes are missing in an answer to [#STORED_KEYS].
+    synchronized long lost(String storedKeys) {
+        return acknowledged.stream().filter(key -> !storedKeys.contains(key)).count();
     }
 
     synchronized int failures() {
