@@ -34,6 +34,11 @@ with_progress() {
     } 3>&1
 }
 
+# Prints the default of CONSUL_IMAGE or JDK_IMAGE, which Dockerfile.base names.
+default_image() {
+    sed -n "s/^ARG $1=//p" Dockerfile.base
+}
+
 # Prints an image's name without its tag. A colon before a slash belongs to the registry's port.
 repository_of() {
     if [[ ${1##*/} == *:* ]]; then

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `bin/demo` and `bin/test` in a copy of the scripts, for a user without root on an Ubuntu that has only basic
@@ -35,7 +36,7 @@ final class SetupProcessIT {
 
     private static final String BASIC_PROGRAMS = """
             awk bash cat chmod cp curl dirname env find flock grep gzip head ln mkdir mktemp mv readlink rm sed setsid
-            sha256sum sha512sum sh sleep tar touch tr""";
+            sha256sum sha512sum sh sleep sort tail tar touch tr""";
 
     /// Packs the releases with the names, directories and checksum files of their makers.
     private static final String PACK = """
@@ -67,10 +68,14 @@ final class SetupProcessIT {
             zipped() {
                 release "$1"
                 program "./$2"
+                echo "echo ${2^} v${1##*/}" >>"$2"
                 "$jar" -J-XX:TieredStopAtLevel=1 --create --no-manifest --file "$3" "$2"
                 sha256sum "$2" "$3" >"$4"
             }
             zipped consul/1.22.7 consul consul_1.22.7_linux_amd64.zip consul_1.22.7_SHA256SUMS
+            zipped consul/1.8.7 consul consul_1.8.7_linux_amd64.zip consul_1.8.7_SHA256SUMS
+            zipped consul/3.1.10 consul consul_3.1.10_linux_amd64.zip consul_3.1.10_SHA256SUMS
+            echo '{"versions":{"3.1.10":{},"3.1.11-rc1":{},"3.1.12+ent":{},"3.1.9":{},"3.10.0":{}}}' >../index.json
             zipped terraform/1.15.5 terraform terraform_1.15.5_linux_amd64.zip terraform_1.15.5_SHA256SUMS
             zipped terraform-linters/tflint/releases/download/v0.62.1 tflint tflint_linux_amd64.zip checksums.txt
             """;
@@ -169,6 +174,57 @@ final class SetupProcessIT {
         assertFalse(said.contains("building"), said);
         List<Path> left = Unchecked.list(copy.resolve(".local"));
         assertTrue(left.stream().allMatch(file -> file.toString().endsWith(".lock")), left::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.22.7, 1.22.7", "3.1, 3.1.10", "image, 3.1.10", "oldest, 1.8.7"})
+    void fetchesTheNamedConsulThoughTheMachineHasAnother(String name, String version) throws IOException {
+        Files.writeString(copy.resolve("Dockerfile.base"), "ARG CONSUL_IMAGE=hashicorp/consul:3.1\n");
+        script("path/consul", "");
+
+        Command fetch = command("consul", name).with("CONSUL_BINARY", copy.resolve("path/consul"));
+        String consul = fetch.run(PATIENCE).exits(0).stdout().strip();
+
+        assertEquals("Consul v" + version + "\n", Command.of(consul).with("HOME", copy).run().stdout());
+    }
+
+    @Test
+    void keepsANamedConsulApartFromTheDefaultOne() {
+        String first = command("consul", "3.1.10").run(PATIENCE).exits(0).stdout();
+        damagesArchives = true;
+
+        assertEquals(first, command("consul", "3.1.10").run().exits(0).stdout());
+        command("consul", "--look").run().exits(1);
+    }
+
+    @Test
+    void refusesANamedConsulWithAWrongChecksum() {
+        damagesArchives = true;
+
+        Running.Finished fetch = command("consul", "3.1.10").run().exits(1);
+
+        assertTrue(fetch.stderr().contains("refusing consul_3.1.10_linux_amd64.zip"), fetch.stderr());
+        assertEquals(List.of(copy.resolve(".local/consul.lock")), Unchecked.list(copy.resolve(".local")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.1.9, 1", "3.2, 1", "latest, 64"})
+    void givesNoOtherConsulForOneThatIsMissing(String name, int exitCode) {
+        script("path/consul", "");
+
+        assertEquals("", command("consul", name).run().exits(exitCode).stdout());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.8.7, 3", "1.15.0, 1", "1.23.0-dev, 0", "2.0.1, 0"})
+    void namesItsConsulAndTheFeaturesThatItIsTooOldFor(String version, long features) {
+        script("path/consul", "echo Consul v" + version + "; echo Revision 1");
+
+        String said = command("test").run(PATIENCE).stderr();
+
+        String summary = said.substring(said.lastIndexOf("no test of the class"));
+        assertTrue(summary.contains("the tests use Consul v" + version + ": "), said);
+        assertEquals(features, summary.lines().filter(line -> line.contains("NOT SHOWN")).count(), said);
     }
 
     @Test
