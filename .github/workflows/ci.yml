@@ -16,72 +16,51 @@ defaults:
     shell: bash
 
 jobs:
-  # .ci/run on a push. At night all tests, the official images and the long runs.
   test:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, ubuntu-24.04-arm]
-    runs-on: ${{ matrix.runner }}
-    timeout-minutes: 350
-    # A bare machine: the scripts install what they need, a Docker engine included.
-    container:
-      image: debian:bookworm
-      # That engine can limit memory only in the host's cgroups. The init reaps the orphans of tests.
-      options: --privileged --cgroupns host --init --volume /var/lib/docker
-    steps:
-      # The runner mounts its engine's socket (actions/runner#827). Tests need an engine with their loopback and files.
-      - name: Make room for the job's own Docker engine
-        run: |
-          umount /var/run/docker.sock
-          rm /var/run/docker.sock
-      - name: Install git
-        run: |
-          apt-get -qq update
-          apt-get -qq install -y --no-install-recommends ca-certificates curl git
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
-        with:
-          distribution: temurin
-          java-version: "25"
-      - name: Install Terraform and tflint
-        working-directory: /tmp
-        env:
-          TERRAFORM: 1.15.5
-          TFLINT: 0.62.1
-        run: |
-          apt-get -qq install -y --no-install-recommends unzip
-          platform=linux_$(dpkg --print-architecture)
-          curl -fsSL --remote-name-all \
-              "https://releases.hashicorp.com/terraform/$TERRAFORM/terraform_${TERRAFORM}_"{"$platform.zip",SHA256SUMS} \
-              "https://github.com/terraform-linters/tflint/releases/download/v$TFLINT/"{"tflint_$platform.zip",checksums.txt}
-          sha256sum --check --ignore-missing "terraform_${TERRAFORM}_SHA256SUMS" checksums.txt
-          unzip -q "terraform_${TERRAFORM}_$platform.zip" terraform -d /usr/local/bin
-          unzip -q "tflint_$platform.zip" tflint -d /usr/local/bin
-      - if: github.event_name != 'schedule'
-        run: .ci/run
-      - if: github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v')
-        run: bin/test --nightly
-      - if: github.event_name == 'schedule'
-        run: bin/official-test
-      - if: github.event_name == 'schedule'
-        run: |
-          git fetch --quiet --unshallow --tags
-          bin/module-life
-      - if: github.event_name == 'schedule'
-        run: bin/drill --all --check
-      - if: github.event_name == 'schedule'
-        run: |
-          bin/drill --faults --check
-          bin/drill --alarms --check
+        consul: [oldest, image]
+    uses: ./.github/workflows/run.yml
+    with:
+      command: .ci/run
+      consul: ${{ matrix.consul }}
+
+  all-tests:
+    if: github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v')
+    strategy:
+      fail-fast: false
+      matrix:
+        consul: [oldest, image]
+    uses: ./.github/workflows/run.yml
+    with:
+      command: bin/test --nightly
+      consul: ${{ matrix.consul }}
+
+  # A job for each run, so that a failure skips no other.
+  nightly:
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - bin/official-test
+          - bin/module-life
+          - bin/drill --all --except ecs-versus-script --check
+          - bin/drill --faults --check
+          - bin/drill --alarms --check
+          # A benchmark: without --check it fails on lost writes and wrong answers, and only reports its times.
+          - bin/drill --scenario ecs-versus-script
+    uses: ./.github/workflows/run.yml
+    with:
+      command: ${{ matrix.command }}
+      consul: image
 
   # Each architecture's image is built on that architecture.
   image:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: test
+    needs: [test, all-tests]
     strategy:
       # In turn, so that the second finds the first one's draft. GitHub accepts several drafts for one tag.
       max-parallel: 1
