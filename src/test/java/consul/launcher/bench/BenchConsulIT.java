@@ -37,7 +37,7 @@ final class BenchConsulIT {
     }
 
     @Test
-    void measuresTheStartWithASlowMetadataService() throws IOException {
+    void measuresTheStartWithASlowMetadataServiceAndWritesItsGoals() throws IOException {
         Files.createDirectories(root.resolve("docs/internals"));
         for (String page : List.of("README.md", "docs/internals/benchmarks.md", "docs/internals/figures.md")) {
             Files.copy(Path.of(page), root.resolve(page));
@@ -47,5 +47,8 @@ final class BenchConsulIT {
 
         assertTrue(table.contains("| after 50 ms |"), table);
         assertTrue(table.contains("with a real `consul version` |"), table);
+        assertTrue(table.contains("- Goal: ratio at most 5, "), table);
+        String page = Files.readString(root.resolve("docs/internals/benchmarks.md"));
+        assertTrue(page.contains(table.strip()), page);
     }
 }

@@ -4,6 +4,7 @@ import static consul.launcher.testkit.Unchecked.io;
 
 import consul.launcher.testkit.RealConsul;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
-/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md. The README then
-/// gets the figures of docs/internals/figures.md.
+/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, if it has one.
+/// The README then gets the figures of docs/internals/figures.md.
 public final class Main {
 
     private static final List<String> PARTS =
@@ -75,9 +76,7 @@ public final class Main {
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";
             System.out.println(section);
-            // The docs have the figures alone.
-            String withoutGoal = section.replaceAll("Goal: .*\n", "").replace("\n\n\n", "\n\n");
-            Files.writeString(document, replaced(Files.readString(document), part, withoutGoal));
+            Files.writeString(document, replaced(Files.readString(document), part, section));
         }
         Path readme = Path.of(args[2], "README.md");
         String drills = Files.readString(document.resolveSibling("figures.md"));
@@ -106,9 +105,10 @@ public final class Main {
                 + System.getProperty("java.version") + ".";
     }
 
-    /// A goal in words, and whether it is reached.
+    /// A list item with a goal, and whether it is reached.
     static String goal(String what, double value, double most, String unit) {
-        return "Goal: " + what + " at most " + most + unit + ", "
-                + (value <= most ? "reached" : "**missed** with " + Samples.text(value, 2)) + ".\n";
+        String limit = BigDecimal.valueOf(most).stripTrailingZeros().toPlainString();
+        String verdict = value <= most ? "reached" : "**missed** with " + Samples.text(value, 2);
+        return "- Goal: %s at most %s%s, %s.\n".formatted(what, limit, unit, verdict);
     }
 }

@@ -55,6 +55,7 @@ final class Memory {
 
                     Idle, it wakes up %s times a minute and takes %s %% of one core. In exec mode nothing of it is left.
                     The operator has %s MB once it has asked EC2, and ended after each outage.
+
                     """.formatted(
                             idle.toSeconds(),
                             OUTAGES,

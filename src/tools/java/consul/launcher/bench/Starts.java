@@ -141,7 +141,7 @@ final class Starts {
         Samples ratio = launcher.over(script);
         return text.append("\nRatio of the launcher to the script: ")
                         .append(ratio.text(2))
-                        .append(".\n")
+                        .append(".\n\n")
                 + Main.goal("ratio", ratio.median(), 5, "")
                 + measureOnLaptop(rounds);
     }
