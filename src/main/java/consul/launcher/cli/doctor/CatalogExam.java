@@ -78,6 +78,8 @@ public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleep
     }
 
     /// A check that flaps may pass just now. A server's check fails at each restart, so its past tells nothing.
+    /// So without a supervising launcher, a server's flapping is missed if its check passes just now. A client's is
+    /// missed if its check passes for longer than [CatalogMatch#STEADY].
     private boolean mayFlapUnnoticed(CatalogObservation seen) {
         AgentSetup agent = setup.agent();
         return agent.start() != AgentSetup.Start.SUPERVISED

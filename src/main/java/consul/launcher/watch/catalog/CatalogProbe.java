@@ -15,6 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Makes a [CatalogObservation] with two reads at the leader, or at most three if something differs.
+/// No read grows with the fleet.
+///
+/// A service that ACLs hide on both sides isn't compared. One false difference remains possible, at a client whose
+/// ACL settings allow more than the servers'. The token must be able to read `consul`, but not the client's node or
+/// service. It must also be the anonymous token, unless the servers are older than Consul 1.11.
 public final class CatalogProbe {
 
     /// Consul logs each request with an unknown token, so a denied token is tried less and less often.

@@ -16,6 +16,9 @@ import java.util.function.BooleanSupplier;
 /// Neither sign is enough alone. With a fast disk Consul answers in time despite the reads, and on a busy machine it
 /// is slow without them.
 ///
+/// The searches before Consul starts and while a client waits for its certificate aren't watched, since Consul
+/// serves nothing then. Nor is a join by name, which succeeds despite a few stalls.
+///
 /// @param isConsulSlow sends Consul one request, and waits for the answer or the timeout
 public record ThrashingGuard(Path proc, BooleanSupplier isConsulSlow) {
 
