@@ -1,4 +1,9 @@
-"""moto with what the module needs beyond it. terraform/README.md says what this hides."""
+"""moto with what the module needs beyond it.
+
+The shim stands in for ECS's services, whose deployments succeed or fail without any task, for a group's refreshes and
+maintenance policy, and for a bucket's tags. It turns the bucket's policy off, since moto has no HTTPS here, and gives
+instances no user data. A failed deployment names the circuit breaker as its reason only if the service has one.
+"""
 
 import io
 import json

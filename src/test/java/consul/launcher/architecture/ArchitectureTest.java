@@ -165,17 +165,17 @@ final class ArchitectureTest {
         for (String name : DRILL) {
             usesNoLaterPackage(name, DRILL).check(drill);
         }
-        assertDescribedInTheDocs(DRILL);
+        assertDescribed("src/tools/java", DRILL);
     }
 
     @Test
-    void listsEveryPackageAndDescribesItInTheDocs() throws IOException {
+    void listsAndDescribesEveryPackage() throws IOException {
         Set<String> found = packagesOf(MAIN).stream()
                 .filter(name -> !name.startsWith("cli"))
                 .collect(Collectors.toSet());
 
         assertEquals(found, packages().collect(Collectors.toSet()));
-        assertDescribedInTheDocs(packages().toList());
+        assertDescribed("src/main/java", packages().toList());
     }
 
     private static Set<String> packagesOf(JavaClasses classes) {
@@ -185,9 +185,11 @@ final class ArchitectureTest {
                 .collect(Collectors.toSet());
     }
 
-    private static void assertDescribedInTheDocs(List<String> packages) throws IOException {
-        String page = Files.readString(Path.of("docs/internals/architecture.md"));
-        packages.forEach(name -> assertTrue(page.contains("`" + name + "`"), name));
+    private static void assertDescribed(String sources, List<String> packages) throws IOException {
+        for (String name : packages) {
+            Path info = Path.of(sources, (ROOT + name).replace('.', '/'), "package-info.java");
+            assertTrue(Files.readString(info).startsWith("/// "), name);
+        }
     }
 
     @Test

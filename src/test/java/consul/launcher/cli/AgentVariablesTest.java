@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Fails if a step of the recipe for a variable, in docs/internals/architecture.md, was left out.
+/// Fails if a step of the recipe for a variable, in CONTRIBUTING.md, was left out.
 final class AgentVariablesTest {
 
     /// A variable gets the first of these that its type accepts.

@@ -39,16 +39,25 @@ final class ReferenceTablesTest {
             text.append("\n### ").append(heading(part));
             text.append("\n\n| variable | value | meaning | default |\n|---|---|---|---|\n");
             for (Variable<?> variable : Variables.of(part)) {
-                text.append(row(variable));
+                if (!isFileForm(variable)) {
+                    text.append(row(variable));
+                }
             }
         }
         return text.toString();
     }
 
+    private static boolean isFileForm(Variable<?> variable) {
+        return Variables.all().stream()
+                .filter(Variable::hasFileForm)
+                .anyMatch(other -> other.fileForm().name().equals(variable.name()));
+    }
+
     private static String row(Variable<?> variable) {
         String byDefault = variable.defaultText().isEmpty() ? "" : "`" + variable.defaultText() + "` ";
-        return "| `%s` | %s | %s | %s|\n"
-                .formatted(variable, variable.type().description(), variable.meaning(), byDefault);
+        String fileForm = variable.hasFileForm() ? ", `" + variable.fileForm() + "`" : "";
+        return "| `%s`%s | %s | %s | %s|\n"
+                .formatted(variable, fileForm, variable.type().description(), variable.meaning(), byDefault);
     }
 
     private static String heading(Part part) {

@@ -79,8 +79,6 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     private record Run(int megabytes, Way way) {}
 
     private static final List<Run> RUNS = List.of(
-            new Run(256, Way.SCRIPT),
-            new Run(256, Way.DEFAULT),
             new Run(192, Way.SCRIPT),
             new Run(192, Way.DEFAULT),
             new Run(128, Way.SCRIPT),
