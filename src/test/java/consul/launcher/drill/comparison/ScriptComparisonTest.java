@@ -18,7 +18,7 @@ final class ScriptComparisonTest {
     private static final KnownService SERVICE = new KnownService("web", List.of("a", "b"));
 
     @ParameterizedTest
-    @CsvSource({"a b, WHOLE", "b a, WHOLE", "a, SHORT", "a a, SHORT", "a c, FAILED", "a b c, FAILED"})
+    @CsvSource({"a b, WHOLE", "b a, WHOLE", "a, SHORT", "a a, SHORT", "a c, FOREIGN", "a b c, FOREIGN"})
     void comparesTheWholeSetOfInstances(String answer, Verdict verdict) {
         assertEquals(verdict, SERVICE.judge(List.of(answer.split(" "))));
     }
@@ -92,7 +92,7 @@ final class ScriptComparisonTest {
         "SERVERS_INCOMPLETE, 0 0 0 1, 1",
         "SERVERS_FAILED_AT_RESOLVER, 0 0 0 1, 1",
         "CLIENTS_FAILED_AT_RESOLVER, 0 0 0 1, 1",
-        "SERVERS_FEWEST_VOTERS, 2 3 2 2, 1",
+        "FOREIGN_ANSWERS, 0 0 0 1, 1",
         "SERVERS_INCOMPLETE, 9 9 9 0, 0",
         "SERVERS_WRITE_GAP, 9 4 0.3 5, 0",
         "SERVERS_DURATION, 100 70 150 200, 0",

@@ -26,6 +26,7 @@ final class ComparedRun implements AutoCloseable {
     private final ComparedCluster cluster;
     private final Results results;
     private final List<WriteLoad> allWrites = new ArrayList<>();
+    private final List<Answers> allAnswers = new ArrayList<>();
 
     ComparedRun(Contender contender, Stage stage, Results results) {
         this.contender = contender;
@@ -42,9 +43,8 @@ final class ComparedRun implements AutoCloseable {
         var lookups = new LookupLoad(cluster);
         lookups.sendBursts();
         lookups.sendDuring(() -> stage.faults().letPass(QUIET_TIME));
-        add(
-                Figure.QUIET_WRONG_ANSWERS,
-                lookups.answers().countByAnyRoute(Verdict.FAILED, Verdict.SHORT, Verdict.EMPTY));
+        Answers answers = noted(lookups.answers());
+        add(Figure.QUIET_WRONG_ANSWERS, answers.countByAnyRoute(Verdict.FAILED, Verdict.SHORT, Verdict.EMPTY));
     }
 
     void deployServers() {
@@ -133,6 +133,13 @@ final class ComparedRun implements AutoCloseable {
         add(Figure.LOST_WRITES, lost);
     }
 
+    void countForeignAnswers() {
+        long foreign = allAnswers.stream()
+                .mapToLong(answers -> answers.countByAnyRoute(Verdict.FOREIGN))
+                .sum();
+        add(Figure.FOREIGN_ANSWERS, foreign);
+    }
+
     private List<WriteLoad> startWrites() {
         List<WriteLoad> writes = cluster.clients().stream().map(WriteLoad::new).toList();
         allWrites.addAll(writes);
@@ -151,6 +158,7 @@ final class ComparedRun implements AutoCloseable {
 
     private Answers noted(Answers answers) {
         stage.report().note(contender.label() + ": " + answers);
+        allAnswers.add(answers);
         return answers;
     }
 

@@ -22,7 +22,8 @@ enum Figure {
 
     FREEZE_WRITE_GAP(Event.FREEZE, "seconds without a write"),
 
-    LOST_WRITES(Event.ALL, "lost writes");
+    LOST_WRITES(Event.ALL, "lost writes"),
+    FOREIGN_ANSWERS(Event.ALL, "answers with a foreign address");
 
     private enum Event {
         QUIET("quiet time"),

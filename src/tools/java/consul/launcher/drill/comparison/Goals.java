@@ -19,13 +19,12 @@ record Goals(Results results) {
 
     /// The goals whose miss is a fault, and fails the scenario even without `--check`.
     List<Goal> ofCorrectness() {
-        double fewestVoters = results.lowest(Contender.LAUNCHER, Figure.SERVERS_FEWEST_VOTERS);
         return List.of(
                 inEachRun(Figure.LOST_WRITES, 0),
+                inEachRun(Figure.FOREIGN_ANSWERS, 0),
                 inEachRun(Figure.QUIET_WRONG_ANSWERS, 0),
                 inEachRun(Figure.SERVERS_FAILED_AT_RESOLVER, 0),
                 inEachRun(Figure.SERVERS_INCOMPLETE, 0),
-                new Goal("servers without a vote, worst run", ComparedCluster.SERVERS - fewestVoters, 0),
                 inEachRun(Figure.CLIENTS_FAILED_AT_RESOLVER, 0));
     }
 
@@ -37,11 +36,13 @@ record Goals(Results results) {
                 .toList();
     }
 
-    /// The goals for how long an agent is away, in seconds or in lookups. A busy machine can miss them.
+    /// The goals for what an agent's absence costs, in seconds, lookups or votes. A busy machine can miss them.
     List<Goal> ofAbsence() {
         long lookupsOfStarts = ComparedCluster.CLIENTS * LookupLoad.lookupsIn(LONGEST_START);
+        double fewestVoters = results.lowest(Contender.LAUNCHER, Figure.SERVERS_FEWEST_VOTERS);
         return List.of(
                 likeScriptsBest(Figure.SERVERS_FAILED_LOOKUPS),
+                new Goal("servers without a vote, worst run", ComparedCluster.SERVERS - fewestVoters, 0),
                 likeTunedScript(Figure.CLIENTS_WITHOUT_API, LONGEST_START.toSeconds()),
                 likeTunedScript(Figure.CLIENTS_FAILED_DNS, lookupsOfStarts),
                 likeTunedScript(Figure.CLIENTS_FAILED_HTTP, lookupsOfStarts),

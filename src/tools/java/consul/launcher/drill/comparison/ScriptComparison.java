@@ -18,7 +18,8 @@ public final class ScriptComparison {
             ComparedRun::deployServers,
             ComparedRun::deployClients,
             ComparedRun::freezeLeaders,
-            ComparedRun::countLostWrites);
+            ComparedRun::countLostWrites,
+            ComparedRun::countForeignAnswers);
 
     private final Stage stage;
     private final Results results = new Results();

@@ -20,7 +20,9 @@ public record KnownService(String name, List<String> addresses) {
         SHORT,
         /// None of them: NXDOMAIN, or an empty list.
         EMPTY,
-        /// An error, a foreign address, or no answer within 2 s.
+        /// An address that is none of theirs.
+        FOREIGN,
+        /// An error, or no answer within 2 s.
         FAILED
     }
 
@@ -48,7 +50,7 @@ public record KnownService(String name, List<String> addresses) {
             return Verdict.EMPTY;
         }
         if (!addresses.containsAll(found)) {
-            return Verdict.FAILED;
+            return Verdict.FOREIGN;
         }
         return found.size() == addresses.size() ? Verdict.WHOLE : Verdict.SHORT;
     }
