@@ -22,6 +22,10 @@ begin_fetch() {
 
 # download URL FILE. Gives up after a minute without data.
 download() {
+    if ! has curl && ! has wget; then
+        bin/lib/setup curl:curl update-ca-certificates:ca-certificates
+        has curl || { say "$1 can't be fetched without curl or wget"; return 1; }
+    fi
     if has curl; then
         curl --fail --silent --show-error --location --retry 3 --connect-timeout 20 --speed-time 60 --output "$2" "$1"
     else
@@ -33,11 +37,6 @@ download() {
 # published SHA-256 or SHA-512. The checksum file is a list as sha256sum writes it, or a single checksum.
 download_release() {
     local name=$1 url=$2 file=$3 checksums=$4 published actual program=sha256sum
-    if ! has curl && ! has wget; then
-        bin/lib/setup curl:curl update-ca-certificates:ca-certificates
-        has curl || { say "$name can't be fetched without curl or wget"; return 1; }
-    fi
-
     say "fetching $name from $url"
     download "$url/$checksums" "$scratch/$checksums" || return
     with_progress "fetching $name" download "$url/$file" "$scratch/$file" || return

@@ -36,8 +36,8 @@ public record Alarm(
     /// What `check-examples` puts in the place of the stack's id.
     public static final String MARK = "aws::stackid";
 
-    /// Those of `cluster.yaml`, in the order of their names.
-    public static List<Alarm> ofTemplate() {
+    /// Those of `cluster.yaml`, in the order of their names. Synchronized, since the first call may install packages.
+    public static synchronized List<Alarm> ofTemplate() {
         String json = Command.of(
                         "bin/lib/check-examples", "docs/examples/cluster.yaml", "resources", "AlarmTopic=topic")
                 .allowingDownloads()
