@@ -80,7 +80,8 @@ record SlowDisk(SmallLimits programs) {
 
         String goals() {
             String who = "the client at " + client.megabytes() + " MiB" + (client.isCached() ? ", cached," : "");
-            String slow = Main.goal(who + " is slow in", 100.0 * count(Lookup.SLOW) / lookups.size(), 2, " % of lookups");
+            String slow =
+                    Main.goal(who + " is slow in", 100.0 * count(Lookup.SLOW) / lookups.size(), 2, " % of lookups");
             boolean mustRejoin = client.isCached() || client.megabytes() >= 160;
             double seconds = (double) rejoin.orElse(WINDOW).toSeconds();
             return mustRejoin ? slow + Main.goal("it rejoins after", seconds, 60, " s") : slow;

@@ -79,7 +79,7 @@ public final class StalledVoterDrill {
         stage.faults().letPass(STALL);
 
         checkStatus(leader, stalled);
-        checkOwnWarning(stalled, "the agent is locked out of its cluster", "TCP 8300");
+        checkOwnWarning(stalled, "the agent is locked out of its cluster", "the ports 8300 and 8301");
         retireBeside(followers.getLast(), List.of(stalled));
         cut.heal();
         awaitLeave(followers.getLast());
