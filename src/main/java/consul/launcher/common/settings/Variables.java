@@ -551,7 +551,7 @@ public final class Variables {
                     "CONSUL_HTTP_TOKEN", ValueTypes.ACL_TOKEN, Part.CONSUL_API)
             .secret()
             .withFileForm()
-            .meaning("[the launcher's own token](secrets.md); it overrides `CONSUL_HTTP_TOKEN_FILE`")
+            .meaning("[the launcher's own token](secrets.md); the value overrides the file")
             .addTo(ALL);
 
     public static final Variable<Path> CONSUL_CACERT = declare("CONSUL_CACERT", ValueType.PATH, Part.CONSUL_API)
