@@ -185,7 +185,9 @@ final class SetupProcessIT {
         Command fetch = command("consul", name).with("CONSUL_BINARY", copy.resolve("path/consul"));
         String consul = fetch.run(PATIENCE).exits(0).stdout().strip();
 
-        assertEquals("Consul v" + version + "\n", Command.of(consul).with("HOME", copy).run().stdout());
+        assertEquals(
+                "Consul v" + version + "\n",
+                Command.of(consul).with("HOME", copy).run().stdout());
     }
 
     @Test
@@ -224,7 +226,10 @@ final class SetupProcessIT {
 
         String summary = said.substring(said.lastIndexOf("no test of the class"));
         assertTrue(summary.contains("the tests use Consul v" + version + ": "), said);
-        assertEquals(features, summary.lines().filter(line -> line.contains("NOT SHOWN")).count(), said);
+        assertEquals(
+                features,
+                summary.lines().filter(line -> line.contains("NOT SHOWN")).count(),
+                said);
     }
 
     @Test
