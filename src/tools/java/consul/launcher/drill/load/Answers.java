@@ -53,9 +53,10 @@ public final class Answers {
     }
 
     private String describe(Route route) {
-        return "%d failed, %d short and %d empty of %d by %s"
+        return "%d failed, %d foreign, %d short and %d empty of %d by %s"
                 .formatted(
                         count(route, Verdict.FAILED),
+                        count(route, Verdict.FOREIGN),
                         count(route, Verdict.SHORT),
                         count(route, Verdict.EMPTY),
                         total(route),
