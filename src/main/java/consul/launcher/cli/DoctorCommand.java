@@ -5,17 +5,20 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.doctor.AgentExam;
 import consul.launcher.cli.doctor.CatalogExam;
 import consul.launcher.cli.doctor.DataExam;
+import consul.launcher.cli.doctor.DiskExam;
 import consul.launcher.cli.doctor.DoctorReport;
 import consul.launcher.cli.doctor.Ec2Exam;
 import consul.launcher.cli.doctor.MetadataExam;
 import consul.launcher.cli.doctor.PortExam;
 import consul.launcher.cli.doctor.ProtectionExam;
 import consul.launcher.cli.doctor.SettingsExam;
+import consul.launcher.cli.doctor.WriteExam;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
+import consul.launcher.host.process.RunningAgents;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.IdentityRule;
@@ -36,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// `doctor [agent ARGS…]`: checks everything that an agent needs, from the metadata service to the cluster, and prints
-/// what is fine, what isn't, and what to do about it. Changes nothing. This class decides which checks run, and in
+/// what is fine, what isn't, and what to do about it. Changes no data. This class decides which checks run, and in
 /// which order.
 final class DoctorCommand {
 
@@ -56,6 +59,17 @@ final class DoctorCommand {
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
         }
+        var disk = new DiskExam(AgentLocator.process(context).map(RunningAgents.Agent::process), Thread::sleep, report);
+        if (disk.run()) {
+            new OutageSurvey(context).agent().ifPresent(agent -> new WriteExam(agent, report).run());
+        } else {
+            checkEverything(words, disk);
+        }
+        report.verdict();
+        return report.exitCode();
+    }
+
+    private void checkEverything(List<String> words, DiskExam disk) {
         if (words.isEmpty()) {
             new OutageSurvey(context).ask().ifPresent(this::reportOutage);
         }
@@ -100,11 +114,10 @@ final class DoctorCommand {
                         ec2.tagged(),
                         protections,
                         catalog,
+                        disk,
                         report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
-        report.verdict();
-        return report.exitCode();
     }
 
     /// Comes before all other rows, since their remedies may restart a server.

@@ -62,7 +62,8 @@ record OutageSurvey(LauncherContext context) {
                 .orElse(false);
     }
 
-    private Optional<ConsulClient> agent() {
+    /// Empty if the settings of its API are wrong.
+    Optional<ConsulClient> agent() {
         try {
             ConsulApiSettings settings = ReadyCommand.settings(context.settings());
             return Optional.of(

@@ -18,6 +18,7 @@ final class StatusJson {
         return JsonText.of(JsonText.object(
                 "level", status.level(),
                 "leader", orNull(status.hasLeader()),
+                "writes", orNull(status.takesWrites()),
                 "waiting", orNull(status.waitsForDecision()),
                 "failureTolerance", orNull(facts.failureTolerance()),
                 "survivesZone", orNull(status.survivesZone()),

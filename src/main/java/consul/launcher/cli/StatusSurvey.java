@@ -35,13 +35,17 @@ import consul.launcher.watch.status.ClusterStatus.Question;
 import consul.launcher.watch.status.ForeignServers;
 import consul.launcher.watch.status.MinQuorum;
 import consul.launcher.watch.status.ServerTable;
+import consul.launcher.watch.status.WriteProbe;
+import consul.launcher.watch.status.WriteResult;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// Gathers the [ClusterStatus]. All sources are asked at once, and one that is late counts as unknown.
 final class StatusSurvey {
@@ -52,11 +56,13 @@ final class StatusSurvey {
     /// The wait for the voters' logs ends this long before the timeout, so that its last answers aren't late.
     private static final Duration LAST_REQUESTS = Duration.ofSeconds(2);
 
+    /// Autopilot asks the servers every 2 s, and waits up to 1 s for them.
+    private static final Duration AUTOPILOT_ROUND = Duration.ofSeconds(4);
+
     private final LauncherContext context;
     private final RunningSetup setup;
     private final Settings settings;
     private final Path data;
-    private final Duration timeout;
     private final Deadline deadline;
     private final ConsulClient agent;
     private final Set<Question> late = EnumSet.noneOf(Question.class);
@@ -67,7 +73,6 @@ final class StatusSurvey {
         this.setup = RunningSetup.findOrAssume(context);
         this.settings = setup.agent().settings();
         this.data = AgentLocator.dataDirectory(context);
-        this.timeout = timeout;
         this.deadline = new Deadline(timeout);
         ConsulApiSettings api = ReadyCommand.settings(settings);
         this.agent = new ConsulClient(ApiLocator.api(api, running), api, deadline.requestTimeout());
@@ -88,29 +93,32 @@ final class StatusSurvey {
         CompletableFuture<Optional<String>> otherCluster =
                 Deadline.inBackground(() -> new ForeignServers(agent, servers.join(), deadline).describe());
         boolean hasLeader = !leaderAddress.isEmpty();
-        CompletableFuture<Boolean> pendingSilence = Deadline.inBackground(() -> hasLeader && isLeaderSilent());
+        CompletableFuture<WriteResult> pendingWrite =
+                Deadline.inBackground(() -> new WriteProbe(agent).ask(leaderAddress, deadline));
         CompletableFuture<ApiAnswer<Voters>> voters =
-                deadline.ask(() -> new ApiAnswer.Ok<>(hasLeader ? probe.voters(this::mayWait) : Voters.UNKNOWN));
+                deadline.ask(() -> new ApiAnswer.Ok<>(hasLeader ? votersAfter(pendingWrite, probe) : Voters.UNKNOWN));
         AlarmFacts vitals = hasLeader ? vitalsWithLeader(probe, voters) : probe.withoutLeader();
-        boolean isLeaderSilent = pendingSilence.join();
+        WriteResult write = pendingWrite.join();
 
         ServerAnswers answers = servers.join();
         noteIfLate(Question.LEADER, leader.isLate());
+        noteIfLate(Question.WRITE, write instanceof WriteResult.Late);
         noteIfLate(Question.MEMBERS, answers.members().isLate());
         boolean hasFailed = leader.toOptional().isEmpty() && !leader.isLate();
         Protections states = protections.await();
         boolean isServer = setup.agent().isServer() && !answers.isFromClientWithoutAccess();
         return new ClusterStatus(
-                isLeaderSilent ? probe.withoutLeader() : vitals,
+                write.isOutage() ? probe.withoutLeader() : vitals,
                 ServerTable.of(answers, leaderAddress, expectedServers()),
-                voters.join().toOptional().map(Voters::stalled).orElse(List.of()),
+                voters.join().toOptional().orElse(Voters.UNKNOWN),
                 answers.members().toOptional().map(StatusSurvey::clients),
                 states,
                 settings.recovery().mode() != RecoveryMode.OFF && isServer,
                 settings.snapshot().restore() == RecoveryMode.AUTO,
                 setup.variablesWithoutEffect(),
                 hasFailed ? Optional.of(leader.describe()) : Optional.empty(),
-                isLeaderSilent ? Optional.of(nameOf(leaderAddress, answers)) : Optional.empty(),
+                Member.nameAt(leaderAddress, answers.knownMembers()),
+                write,
                 late,
                 otherCluster.join(),
                 hasLeader ? Optional.empty() : new OutageSurvey(context).in(answers));
@@ -120,19 +128,13 @@ final class StatusSurvey {
         return deadline.isFurtherAwayThan(LAST_REQUESTS);
     }
 
-    /// A read that is late within a short `--timeout` shows no failure.
-    private boolean isLeaderSilent() {
-        ApiAnswer<String> read = deadline.ask(() -> agent.readFromLeader(deadline.requestTimeout()))
+    /// Stalled voters show only once autopilot has seen the entry of a write that hangs.
+    private Voters votersAfter(CompletableFuture<WriteResult> write, AlarmFactsProbe probe) {
+        Duration wait = Collections.min(List.of(AUTOPILOT_ROUND, deadline.left().minus(LAST_REQUESTS)));
+        write.copy()
+                .completeOnTimeout(new WriteResult.Late(), wait.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        return read.isRefusedWith(500) || (read.isLate() && timeout.compareTo(AlarmFactsProbe.LEADER_PATIENCE) >= 0);
-    }
-
-    private static String nameOf(String raftAddress, ServerAnswers answers) {
-        return answers.knownMembers().stream()
-                .filter(member -> member.isLiveServer() && member.raftAddress().equals(raftAddress))
-                .map(Member::name)
-                .findFirst()
-                .orElse(raftAddress);
+        return probe.voters(this::mayWait);
     }
 
     private int expectedServers() {

@@ -10,6 +10,7 @@ import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ServerTable;
+import consul.launcher.watch.status.WriteResult;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -84,6 +85,7 @@ record StatusText(ClusterStatus status, Terminal terminal) {
                 ? "not known without a leader"
                 : tolerance(facts.failureTolerance(), status.survivesZone());
         return leader()
+                + uncheckedWrites()
                 + fact("survives", survives, Tone.PLAIN)
                 + fact("clients", shown(clients), Tone.PLAIN)
                 + protection(Protection.SNAPSHOTS)
@@ -98,6 +100,12 @@ record StatusText(ClusterStatus status, Terminal terminal) {
             return fact("leader", UNKNOWN, Tone.WARNING);
         }
         return status.hasLeader().get() ? fact("leader", "yes", Tone.GOOD) : fact("leader", "no", Tone.BAD);
+    }
+
+    private String uncheckedWrites() {
+        return status.write() instanceof WriteResult.NotChecked write
+                ? fact("writes", write.describe(), Tone.FAINT)
+                : "";
     }
 
     /// Completes "survives …".

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Subnet;
@@ -67,6 +68,26 @@ final class StatusConsulIT {
             // The disk of the machine that runs the test may be nearly full.
             assertTrue(text.contains("leader       yes"), text);
             assertFalse(text.contains("no-tolerance") || text.contains("not-working"), text);
+        }
+    }
+
+    @Test
+    void checksWritesWithoutChangingAKeyOrMakingConsulLogADenial(@TempDir Path directory) {
+        String address = SUBNET.address(22);
+        try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address))) {
+            var spec = LocalAgent.Spec.server("i-0aa00000000000022", address);
+            LocalAgent server = ClusterSecrets.startServer(cluster, spec, ClusterSecrets.all(cluster));
+
+            String allowed = cluster.ask(server, "doctor").stdout();
+            String denied = cluster.command(server, "status")
+                    .with(Map.of(ClusterSecrets.MANAGEMENT, ""))
+                    .run()
+                    .stdout();
+
+            assertTrue(allowed.contains("a write goes through raft"), allowed);
+            assertTrue(denied.contains("writes       not checked: the token needs key_prefix"), denied);
+            assertEquals(Optional.of("[]"), server.get("/v1/kv/?keys").map(String::strip));
+            assertFalse(server.log().contains("/v1/txn"), server::log);
         }
     }
 

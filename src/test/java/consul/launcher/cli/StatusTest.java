@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,10 +169,31 @@ final class StatusTest {
         assertEquals(List.of("no answer in time"), findings(status));
     }
 
+    @Test
+    void onlyWarnsOfAWriteThatIsLateWithinAShortTimeout() {
+        hold(own, "PUT /v1/txn");
+
+        JsonNode status = statusWithLate("a write");
+
+        assertEquals("warning", status.path("level").asText());
+        assertTrue(status.path("writes").isNull(), status::toString);
+    }
+
+    @Test
+    void saysThatWritesWereNotCheckedAndKeepsItsVerdict() {
+        int exitCode = status().exitCode();
+        own.denied.add("/v1/txn");
+
+        Said said = status();
+
+        assertTrue(said.text().contains("writes       not checked: "), said::text);
+        assertEquals(exitCode, said.exitCode());
+    }
+
     @Tag("slow")
     @Test
     void namesALeaderThatAnswersNoReadAndNotTheFollowersThatWaitForIt() throws IOException {
-        hold(own, "/v1/catalog/service/consul-launcher-none");
+        hold(own, "/v1/catalog/service/consul-launcher-none", "PUT /v1/txn");
         hold(follower, SELF);
 
         Said said = status("--json", "--timeout", "15s");
@@ -305,9 +327,9 @@ final class StatusTest {
     }
 
     /// Keeps the agent from answering the requests whose path begins so.
-    private void hold(FakeAgent agent, String path) {
+    private void hold(FakeAgent agent, String... paths) {
         agent.onAsked = question -> {
-            if (question.startsWith(path)) {
+            if (Stream.of(paths).anyMatch(question::startsWith)) {
                 release.join();
             }
         };

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,14 @@ public final class LocalCluster implements AutoCloseable {
     /// Gives an instance another `consul-launcher`, such as that of an earlier release.
     public void useLauncher(LocalAgent.Spec spec, Path other) {
         otherLaunchers.put(spec, other.toAbsolutePath());
+    }
+
+    /// Gives an instance a bash script in the place of `consul-launcher`. The real one is `$launcher` there.
+    public void wrapLauncher(LocalAgent.Spec spec, String lines) {
+        Path wrapper = share("wrapper-" + spec.id()).resolve("consul-launcher");
+        io(() -> Files.writeString(wrapper, "#!/usr/bin/env bash\nlauncher='" + launcher + "'\n" + lines + "\n"));
+        io(() -> Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------")));
+        useLauncher(spec, wrapper);
     }
 
     private Path launcherOf(LocalAgent.Spec spec) {

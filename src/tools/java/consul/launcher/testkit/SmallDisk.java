@@ -1,8 +1,6 @@
 package consul.launcher.testkit;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /// A small file system in the place of a stopped server's data directory, with its data. It is mounted in namespaces
 /// of its own, which need no root, and which each later launcher of that server enters.
@@ -25,12 +23,8 @@ public final class SmallDisk implements AutoCloseable {
                 .start();
         LocalCluster.until(holder::toString, () -> holder.stdoutSoFar().contains("mounted"));
         path = Path.of("/proc/" + holder.pid() + "/root" + server.data());
-        Path launcher = cluster.share("small-disk-" + server.spec().id()).resolve("consul-launcher");
-        String script = "#!/bin/sh\nexec nsenter --target %d --user --mount --preserve-credentials '%s' \"$@\"\n"
-                .formatted(holder.pid(), cluster.launcher());
-        Unchecked.io(() -> Files.writeString(launcher, script));
-        Unchecked.io(() -> Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------")));
-        cluster.useLauncher(server.spec(), launcher);
+        String enter = "nsenter --target " + holder.pid() + " --user --mount --preserve-credentials";
+        cluster.wrapLauncher(server.spec(), "exec " + enter + " \"$launcher\" \"$@\"");
     }
 
     /// The data directory as this process reaches it.

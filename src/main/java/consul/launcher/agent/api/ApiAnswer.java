@@ -54,6 +54,11 @@ public sealed interface ApiAnswer<T> {
         return this instanceof Refused<T> refused && refused.status() == httpStatus;
     }
 
+    /// Whether the agent has refused the connection because of its [ConnectionLimit].
+    default boolean exceedsConnectionLimit() {
+        return isRefusedWith(429) && describe().contains(ConnectionLimit.REFUSAL);
+    }
+
     /// One line that explains why there is no value. For `Ok` it is the value.
     default String describe() {
         return switch (this) {

@@ -29,7 +29,7 @@ final class ConnectionLimit implements Interceptor {
     private static final SocketFactory FROM_SPARE_ADDRESS = new BoundSocketFactory(InetAddress.ofLiteral("127.85.0.1"));
 
     /// Identifies the refusal by its body, because Consul's rate limits and health endpoints also answer with 429.
-    private static final String REFUSAL = "too many concurrent connections";
+    static final String REFUSAL = "too many concurrent connections";
 
     private static final int REFUSAL_BYTES = 200;
 

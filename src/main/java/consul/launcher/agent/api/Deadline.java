@@ -40,7 +40,7 @@ public final class Deadline {
     /// first handshakes take longer. A failure that took that long proves nothing about the agent, so the request
     /// is repeated.
     private <T> ApiAnswer<T> repeatIfTooSlow(Supplier<ApiAnswer<T>> request) {
-        while (nanosLeft() > 0) {
+        while (!hasPassed()) {
             long began = System.nanoTime();
             ApiAnswer<T> answer = request.get();
             boolean wasSlow = System.nanoTime() - began >= handshakeLimit.toNanos();
@@ -58,6 +58,19 @@ public final class Deadline {
     /// Starts any work, whose result is `ifLate` if it hasn't ended by the deadline.
     public <T> CompletableFuture<T> start(Supplier<T> work, T ifLate) {
         return inBackground(work).completeOnTimeout(ifLate, nanosLeft(), TimeUnit.NANOSECONDS);
+    }
+
+    public Duration limit() {
+        return limit;
+    }
+
+    /// Negative after the deadline.
+    public Duration left() {
+        return Duration.ofNanos(nanosLeft());
+    }
+
+    public boolean hasPassed() {
+        return nanosLeft() <= 0;
     }
 
     public boolean isFurtherAwayThan(Duration time) {

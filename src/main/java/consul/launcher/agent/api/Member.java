@@ -97,4 +97,13 @@ public record Member(String name, String address, int port, Status status, Map<S
     public Optional<String> id() {
         return Optional.ofNullable(tags.get("id")).filter(id -> !id.isEmpty());
     }
+
+    /// The name of the live server at a raft address, or else that address.
+    public static String nameAt(String raftAddress, List<Member> members) {
+        return members.stream()
+                .filter(member -> member.isLiveServer() && member.raftAddress().equals(raftAddress))
+                .map(Member::name)
+                .findFirst()
+                .orElse(raftAddress);
+    }
 }

@@ -29,8 +29,29 @@ public record StateClient(ConsulClient agent) {
     /// restore.
     public static final String NEW_CLUSTER_ID = "consul-launcher/new-cluster";
 
-    private static final String KEYS = "key_prefix \"consul-launcher/\" = \"write\"";
+    /// The ACL rule for the launcher's keys.
+    public static final String KEYS = "key_prefix \"consul-launcher/\" = \"write\"";
+
     private static final String SESSIONS = "session = \"write\"";
+
+    /// A check-and-set that always fails, since raft's first entry is never a key.
+    private static final String EMPTY_WRITE = """
+            [{"KV": {"Verb": "cas", "Key": "consul-launcher/none", "Index": 1}}]""";
+
+    /// Sends a write through raft that changes no key, and wakes no watch. It is a transaction, because Consul logs a
+    /// denied `PUT /v1/kv`, but not a denied operation of a transaction.
+    ///
+    /// It doesn't check which agent answers: it changes nothing, and `/v1/agent/self` can hang while writes do.
+    ///
+    /// @return false if the token may not write
+    public ApiAnswer<Boolean> writeNothing(Duration limit) {
+        ApiRequest request = put("/v1/txn")
+                .needing(KEYS)
+                .withBody(EMPTY_WRITE)
+                .accepting(409) // the transaction was rolled back
+                .within(limit);
+        return agent.transport().text(request, errors -> !errors.contains("Permission denied"));
+    }
 
     /// A cluster has no id until it is decided whether a snapshot is restored into it. False if the key can't be read.
     public boolean lacksClusterId() {

@@ -24,6 +24,7 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.ForeignServers;
+import consul.launcher.watch.status.WriteResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ public record AgentExam(
         DescribeInstancesResult tagged,
         ProtectionExam protections,
         CatalogExam catalog,
+        DiskExam disk,
         DoctorReport report) {
 
     /// Above the 7 s for which Consul holds a request while it looks for a leader, with time to spare on a busy
@@ -92,12 +94,21 @@ public record AgentExam(
         }
         reportLeader(diagnosis.patient().knownLeader().orElseThrow());
         reportHealth(diagnosis);
+        WriteResult write = new WriteExam(agent, report).run();
+        // In an idle cluster, that write may be Consul's first since the disk has stalled.
+        if (disk.run()) {
+            return;
+        }
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
             var probe = new StallProbe(agent, dataDirectory(arguments));
             new StallExam(probe, SteadyClock.start(), Thread::sleep, report).run();
         }
         servers.checkCount(clusterSize());
+        if (write.isOutage()) {
+            // The remaining checks would wait for the leader, or blame the outage on this agent.
+            return;
+        }
         Supplier<ApiAnswer<Observation>> recoveryBlockers = () ->
                 new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(() -> tagged);
         new ClusterExam(agent, recoveryBlockers, protections, report).run(role, settings);

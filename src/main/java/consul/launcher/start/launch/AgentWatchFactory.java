@@ -52,6 +52,7 @@ import consul.launcher.watch.protection.ProtectionTracker;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.status.AlarmFactsProbe;
 import consul.launcher.watch.status.StatusLine;
+import consul.launcher.watch.status.WriteProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -221,7 +222,7 @@ final class AgentWatchFactory {
                 plan.membership().setup().orElseThrow(), client, new VoterProgress(), files, context.clock());
         return settings.environment()
                 .value(Variables.CONSUL_STATUS_LOG)
-                .map(mark -> new StatusLine(mark, probe, protections, log));
+                .map(mark -> new StatusLine(mark, probe, new WriteProbe(client), protections, log));
     }
 
     private Optional<TerminationNotices> notices(Identity identity) {

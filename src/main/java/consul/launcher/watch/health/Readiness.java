@@ -58,7 +58,7 @@ public final class Readiness {
 
     /// Consul reports a failure to forward with status 500. Other refusals, as by ACLs or a rate limit, say nothing
     /// about the leader.
-    public static boolean reachesLeader(ApiAnswer<String> read) {
+    public static boolean reachesLeader(ApiAnswer<?> read) {
         return !read.isRefusedWith(500) && !(read instanceof ApiAnswer.Unreachable);
     }
 

@@ -12,7 +12,7 @@ public final class ProtectionTracker {
     private final FaultFile file;
     private final Log log;
 
-    private Observations observed;
+    private volatile Observations observed;
 
     /// False after a failed write, as on a full disk. The next observation then tries again.
     private boolean isSaved;
@@ -40,7 +40,8 @@ public final class ProtectionTracker {
         }
     }
 
-    public synchronized Protections current() {
+    /// Takes no lock, so that the status line goes on while [#add] waits for a stalled disk.
+    public Protections current() {
         return ProtectionRules.decide(agent, observed);
     }
 

@@ -16,8 +16,6 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.Pem;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Variable;
-import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.Readiness;
 import consul.launcher.watch.protection.AgentSetup;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -36,12 +34,10 @@ import java.util.stream.Stream;
 public record AlarmFactsProbe(
         AgentSetup setup, ConsulClient agent, VoterProgress progress, LauncherFiles files, InstantSource clock) {
 
-    /// A leader that leaves a read unanswered for this long counts as no leader. One that is only busy answers sooner.
-    public static final Duration LEADER_PATIENCE = Duration.ofSeconds(15);
-
-    public AlarmFacts read() {
-        AgentObservation seen = AgentObservation.of(agent.leader());
-        if (!seen.hasLeader() || !Readiness.reachesLeader(agent.readFromLeader(LEADER_PATIENCE))) {
+    /// The facts of a status line. A cluster that takes no write counts as one without a leader.
+    public AlarmFacts read(WriteProbe writes) {
+        String leader = agent.leader().toOptional().orElse("");
+        if (!writes.ask(leader).works()) {
             return withoutLeader();
         }
         Optional<Boolean> overdue = setup.asksForSnapshots() ? snapshotOverdue() : Optional.empty();

@@ -1,6 +1,7 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.api.Voters.Voter;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
@@ -20,20 +21,21 @@ import java.util.stream.Collectors;
 /// @param variablesWithoutEffect a message that names the variables that have no effect, if the launcher didn't start
 ///     this agent
 /// @param agentFailure why the local agent can't be asked, such as a closed port; empty if it answers or only timed out
-/// @param silentLeader the server that the local agent names as its leader, if a read from it fails
+/// @param leader the name of the server that the local agent takes for its leader; empty if there is none
 /// @param late the requests to the local agent that timed out
 /// @param otherCluster see [ForeignServers#describe]
 public record ClusterStatus(
         AlarmFacts facts,
         ServerTable servers,
-        List<Voter> stalledVoters,
+        Voters voters,
         Optional<Clients> clients,
         Protections protections,
         boolean expectsRecovery,
         boolean restoresAutomatically,
         Optional<String> variablesWithoutEffect,
         Optional<String> agentFailure,
-        Optional<String> silentLeader,
+        String leader,
+        WriteResult write,
         Set<Question> late,
         Optional<String> otherCluster,
         Optional<MissingVoters> missingVoters) {
@@ -61,6 +63,7 @@ public record ClusterStatus(
     /// The requests to the local agent.
     public enum Question {
         LEADER("the leader"),
+        WRITE("a write"),
         MEMBERS("the members"),
         TOLERANCE("the failure tolerance"),
         RESTORE("a pending restore");
@@ -106,6 +109,12 @@ public record ClusterStatus(
         return isUnknown ? Optional.empty() : Optional.of(facts.hasLeader());
     }
 
+    /// Empty if writes weren't checked, or the answer is late.
+    public Optional<Boolean> takesWrites() {
+        boolean isKnown = write instanceof WriteResult.Committed || write.isOutage();
+        return hasLeader().filter(_ -> isKnown);
+    }
+
     /// Whether a recovery plan or a restore is pending; empty if a request about that timed out.
     public Optional<Boolean> waitsForDecision() {
         boolean isLate = late.contains(Question.LEADER) || late.contains(Question.RESTORE);
@@ -113,9 +122,10 @@ public record ClusterStatus(
     }
 
     /// See [ServerTable#survivesZone]. Empty if the members couldn't be listed, because no other server was asked then.
+    /// Also empty while the leader hangs.
     public Optional<Boolean> survivesZone() {
-        List<String> stalled = stalledVoters.stream().map(Voter::name).toList();
-        return clients.isEmpty() ? Optional.empty() : servers.survivesZone(stalled);
+        List<String> stalled = voters.stalled().stream().map(Voter::name).toList();
+        return clients.isEmpty() || hasHungLeader() ? Optional.empty() : servers.survivesZone(stalled);
     }
 
     /// The names of everything that is unknown only because its request timed out.
@@ -150,7 +160,7 @@ public record ClusterStatus(
         }
         facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
-            stalledVoters.stream().map(ClusterStatus::ofStall).forEach(found::add);
+            voters.stalled().stream().map(ClusterStatus::ofStall).forEach(found::add);
             ofTolerance().ifPresent(found::add);
             facts.excessMinQuorum().map(ClusterStatus::ofMinQuorum).ifPresent(found::add);
             ofRecovery().ifPresent(found::add);
@@ -181,16 +191,25 @@ public record ClusterStatus(
                     + "), so run 'consul-launcher doctor' here, and status on another server";
             return Optional.of(new Finding(Level.CRITICAL, text, "first"));
         }
-        if (silentLeader.isPresent()) {
-            String text = "the leader " + silentLeader.get() + " answers no read from this agent";
-            return Optional.of(new Finding(Level.CRITICAL, text, "hung-leader"));
+        if (write instanceof WriteResult.NoRead) {
+            String text = "the leader " + leader + " answers no read from this agent";
+            return Optional.of(new Finding(Level.CRITICAL, text, WriteOutage.SECTION));
+        }
+        if (write instanceof WriteResult.NoWrite) {
+            var outage = new WriteOutage(leader, voters);
+            return Optional.of(new Finding(
+                    Level.CRITICAL, outage.describe(), WriteOutage.SECTION, Optional.of(outage.firstStep())));
         }
         if (hasLeader().orElse(true)) {
             return Optional.empty();
         }
-        String cause = missingVoters.map(voters -> ": " + voters.describe()).orElse("");
+        String cause = missingVoters.map(missing -> ": " + missing.describe()).orElse("");
         return Optional.of(new Finding(
                 Level.CRITICAL, "this agent knows no leader" + cause, "no-leader", Optional.of(stepWithoutLeader())));
+    }
+
+    private boolean hasHungLeader() {
+        return write instanceof WriteResult.NoRead || write instanceof WriteResult.NoWrite;
     }
 
     private String stepWithoutLeader() {
@@ -203,7 +222,7 @@ public record ClusterStatus(
     private Optional<Finding> ofLateAnswers() {
         List<String> subjects = lateSubjects();
         // An agent doesn't describe itself while it waits for its leader, so the late servers may be healthy.
-        if (subjects.isEmpty() || silentLeader.isPresent()) {
+        if (subjects.isEmpty() || hasHungLeader()) {
             return Optional.empty();
         }
         String text = "no answer in time about " + String.join(", ", subjects) + ", which shows no failure, so ask"
@@ -245,8 +264,10 @@ public record ClusterStatus(
             return Optional.empty();
         }
         // Autopilot calls a voter unhealthy as soon as its last contact is 200 ms old.
-        long voters = servers.rows().stream().filter(ServerTable.Row::votes).count();
-        if (voters > Quorum.of((int) voters) && servers.allVotersRun() && stalledVoters.isEmpty()) {
+        long count = servers.rows().stream().filter(ServerTable.Row::votes).count();
+        if (count > Quorum.of((int) count)
+                && servers.allVotersRun()
+                && voters.stalled().isEmpty()) {
             return Optional.of("all voters are alive, but autopilot finds some slow or behind, so one more failed"
                     + " server may end the quorum");
         }

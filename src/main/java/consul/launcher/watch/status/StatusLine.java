@@ -3,6 +3,7 @@ package consul.launcher.watch.status;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.protection.ProtectionTracker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 
 /// Logs the status line for metric filters once a minute: the [AlarmFacts], and how many protections don't work. Runs
@@ -10,7 +11,8 @@ import java.util.Map;
 ///
 /// @param mark the value of `CONSUL_STATUS_LOG`, by which a filter distinguishes this line from any text that Consul
 ///     quotes in its log
-public record StatusLine(String mark, AlarmFactsProbe probe, ProtectionTracker protections, Log log) {
+public record StatusLine(
+        String mark, AlarmFactsProbe probe, WriteProbe writes, ProtectionTracker protections, Log log) {
 
     /// The alarms' period. The property is for tests.
     private static final Duration INTERVAL = Duration.ofSeconds(Long.getLong("consul.launcher.statusSeconds", 60));
@@ -20,18 +22,27 @@ public record StatusLine(String mark, AlarmFactsProbe probe, ProtectionTracker p
         try {
             while (true) {
                 long start = System.nanoTime();
+                Duration interval = intervalAfter(probe.clock().instant());
                 write();
                 // Subtract the time that the reading took, so that each one-minute period of the alarms gets a line.
-                Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - start));
+                Thread.sleep(interval.minusNanos(System.nanoTime() - start));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    /// Moves the readings out of the last third of a period. Otherwise the line that waits for a write would fall into
+    /// the next period, and the period without a line would delay the alarm.
+    static Duration intervalAfter(Instant reading) {
+        Duration twoThirds = INTERVAL.minus(INTERVAL.dividedBy(3));
+        boolean isInLastThird = reading.toEpochMilli() % INTERVAL.toMillis() >= twoThirds.toMillis();
+        return isInLastThird ? twoThirds : INTERVAL;
+    }
+
     private void write() {
         try {
-            Map<String, Long> figures = probe.read().figures();
+            Map<String, Long> figures = probe.read(writes).figures();
             figures.put("not_working", (long) protections.current().notWorking().size());
             log.status(mark, figures);
         } catch (RuntimeException | Error e) {

@@ -48,6 +48,7 @@ final class AlarmFactsProbeTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
 
+    private final WriteProbe writes = new WriteProbe(agent.open());
     private final Map<String, String> variables = new HashMap<>();
     private final AtomicLong nanos = new AtomicLong();
     private final VoterProgress progress = new VoterProgress(nanos::get, _ -> fail("a status line waits"));
@@ -75,7 +76,7 @@ final class AlarmFactsProbeTest {
         }
         agent.configuration = configuration;
 
-        assertEquals(Optional.ofNullable(tolerance), probe().read().failureTolerance());
+        assertEquals(Optional.ofNullable(tolerance), probe().read(writes).failureTolerance());
     }
 
     @ParameterizedTest
@@ -88,7 +89,7 @@ final class AlarmFactsProbeTest {
                 .mapToObj(i -> new RaftServer("id-" + i, "10.0.0." + i + ":8300", true))
                 .toList();
 
-        assertEquals(waiting, probe().read().figures().get("waiting"));
+        assertEquals(waiting, probe().read(writes).figures().get("waiting"));
     }
 
     @Test
@@ -98,39 +99,40 @@ final class AlarmFactsProbeTest {
                 new RaftServer("id-2", "10.0.0.2:8300", true),
                 new RaftServer("id-3", "10.0.0.3:8300", true));
         agent.lastIndexes.put("id-3", 99L);
-        assertEquals(1, probe().read().figures().get("tolerance"));
+        assertEquals(1, probe().read(writes).figures().get("tolerance"));
 
         nanos.set(Duration.ofMinutes(1).toNanos());
-        assertEquals(0, probe().read().figures().get("tolerance"));
+        assertEquals(0, probe().read(writes).figures().get("tolerance"));
     }
 
     @Test
     void reportsNoLeaderIfTheLeaderAnswersNoRead() {
+        agent.denied.add("/v1/txn");
         agent.next.put(
                 "/v1/catalog/service/consul-launcher-none?leader", MockServers.reply(500, "i/o deadline reached"));
 
-        assertEquals(0, probe().read().figures().get("leader"));
+        assertEquals(0, probe().read(writes).figures().get("leader"));
     }
 
     @Test
     void reportsAWaitingRecoveryPlanWhileThereIsNoLeader() throws IOException {
         agent.leader = "";
-        assertFalse(probe().read().hasLeader());
-        assertFalse(probe().read().waitsForDecision());
+        assertFalse(probe().read(writes).hasLeader());
+        assertFalse(probe().read(writes).waitsForDecision());
 
         new LauncherFiles(data).write(LauncherFiles.REPORT, "{\"plan\": {}}");
-        assertTrue(probe().read().waitsForDecision());
+        assertTrue(probe().read(writes).waitsForDecision());
     }
 
     @Test
     void reportsAWaitingRestoreUntilAClusterWithSnapshotsHasItsId() {
-        assertFalse(probe().read().waitsForDecision());
+        assertFalse(probe().read(writes).waitsForDecision());
 
         askForSnapshots();
-        assertTrue(probe().read().waitsForDecision());
+        assertTrue(probe().read(writes).waitsForDecision());
 
         agent.keys.put(StateClient.CLUSTER_ID, "an-id");
-        assertFalse(probe().read().waitsForDecision());
+        assertFalse(probe().read(writes).waitsForDecision());
     }
 
     @ParameterizedTest
@@ -141,7 +143,8 @@ final class AlarmFactsProbeTest {
                 "overdue", Instant.ofEpochSecond(secondsLeft + 60).toString());
 
         assertEquals(
-                Optional.of(overdue), probeAt(Instant.ofEpochSecond(60)).read().snapshotOverdue());
+                Optional.of(overdue),
+                probeAt(Instant.ofEpochSecond(60)).read(writes).snapshotOverdue());
     }
 
     @Test
@@ -150,17 +153,18 @@ final class AlarmFactsProbeTest {
         agent.denied.add(SNAPSHOT_SERVICE);
 
         assertEquals(
-                Optional.of(true), probeAt(Instant.ofEpochSecond(60)).read().snapshotOverdue());
+                Optional.of(true),
+                probeAt(Instant.ofEpochSecond(60)).read(writes).snapshotOverdue());
     }
 
     @Test
     void reportsNothingAboutSnapshotsWithoutAStoreOrOnAFollower() {
-        assertEquals(Optional.empty(), probe().read().snapshotOverdue());
+        assertEquals(Optional.empty(), probe().read(writes).snapshotOverdue());
         assertEquals(Optional.empty(), probe().snapshotRound());
 
         askForSnapshots();
         agent.state = "Follower";
-        assertEquals(Optional.empty(), probe().read().snapshotOverdue());
+        assertEquals(Optional.empty(), probe().read(writes).snapshotOverdue());
     }
 
     @ParameterizedTest
@@ -178,7 +182,7 @@ final class AlarmFactsProbeTest {
     void countsTheWholeDaysUntilTheCertificateOrItsAuthorityExpires(Duration left, long days) {
         variables.putAll(ServerCertificate.of("server.dc1.consul", left).variables());
 
-        assertEquals(Optional.of(days), probe().read().certificateDays());
+        assertEquals(Optional.of(days), probe().read(writes).certificateDays());
     }
 
     @Test
@@ -189,10 +193,10 @@ final class AlarmFactsProbeTest {
                 .collect(Collectors.joining());
 
         variables.put("CONSUL_TLS_CA", bundle);
-        assertEquals(Optional.of(100L), probe().read().certificateDays());
+        assertEquals(Optional.of(100L), probe().read(writes).certificateDays());
 
         variables.put("CONSUL_TLS_CERT", bundle);
-        assertEquals(Optional.of(10L), probe().read().certificateDays());
+        assertEquals(Optional.of(10L), probe().read(writes).certificateDays());
     }
 
     /// Other processes write to the same disk, so the two readings may differ by a point.
@@ -202,7 +206,7 @@ final class AlarmFactsProbeTest {
         String[] columns = report.lines().toList().getLast().split(" +");
         int expected = Integer.parseInt(columns[4].replace("%", ""));
 
-        assertEquals(expected, probe().read().diskPercent().orElseThrow(), 1.0);
+        assertEquals(expected, probe().read(writes).diskPercent().orElseThrow(), 1.0);
     }
 
     @Test

@@ -3,6 +3,7 @@ package consul.launcher.watch.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import consul.launcher.agent.api.Voters;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.ProtectionState.Kind;
@@ -161,14 +162,15 @@ final class ClusterFindingsTest {
         return new ClusterStatus(
                 facts,
                 new ServerTable(servers, 3),
-                /* stalledVoters= */ List.of(),
+                Voters.UNKNOWN,
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,
                 /* restoresAutomatically= */ false,
                 variablesWithoutEffect,
                 agentFailure,
-                /* silentLeader= */ Optional.empty(),
+                /* leader= */ "",
+                new WriteResult.Committed(),
                 late,
                 otherCluster,
                 /* missingVoters= */ Optional.empty());

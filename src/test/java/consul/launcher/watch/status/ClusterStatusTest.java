@@ -2,6 +2,7 @@ package consul.launcher.watch.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.agent.api.Voters;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
@@ -115,14 +116,15 @@ final class ClusterStatusTest {
         return new ClusterStatus(
                 facts,
                 servers,
-                /* stalledVoters= */ List.of(),
+                Voters.UNKNOWN,
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,
                 /* restoresAutomatically= */ false,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                /* leader= */ "",
+                new WriteResult.Committed(),
                 Set.of(),
                 Optional.empty(),
                 /* missingVoters= */ Optional.empty());

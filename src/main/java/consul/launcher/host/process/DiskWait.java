@@ -1,0 +1,46 @@
+package consul.launcher.host.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A thread's uninterruptible sleep, which nearly always waits for a disk. Two equal values are the same wait. They are
+/// read from `/proc`, which touches no disk.
+///
+/// @param thread its directory in `/proc`
+/// @param switches its line `voluntary_ctxt_switches`, which counts the thread's waits
+public record DiskWait(Path thread, String switches) {
+    /// The current waits of a process. Empty if it has ended, or the system doesn't show them.
+    ///
+    /// @param process its directory in `/proc`
+    public static Set<DiskWait> of(Path process) {
+        try (Stream<Path> threads = Files.list(process.resolve("task"))) {
+            return threads.map(DiskWait::ofThread).flatMap(Optional::stream).collect(Collectors.toSet());
+        } catch (IOException | UncheckedIOException e) {
+            return Set.of();
+        }
+    }
+
+    private static Optional<DiskWait> ofThread(Path thread) {
+        try {
+            List<String> status = Files.readAllLines(thread.resolve("status"), StandardCharsets.ISO_8859_1);
+            if (status.stream().noneMatch(line -> line.startsWith("State:\tD"))) {
+                return Optional.empty();
+            }
+            return status.stream()
+                    .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
+                    .findFirst()
+                    .map(switches -> new DiskWait(thread, switches));
+        } catch (IOException e) {
+            // The thread has ended.
+            return Optional.empty();
+        }
+    }
+}

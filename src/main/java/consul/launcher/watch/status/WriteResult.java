@@ -1,0 +1,36 @@
+package consul.launcher.watch.status;
+
+/// What the [WriteProbe] has found.
+public sealed interface WriteResult {
+    /// The write went through raft.
+    record Committed() implements WriteResult {}
+
+    /// Consul has refused the write for a reason that shows no outage, such as ACLs or a rate limit. The leader answers
+    /// reads.
+    record NotChecked(String why) implements WriteResult {
+        public String describe() {
+            return "not checked: " + why;
+        }
+    }
+
+    /// No write went through, but the time was too short to blame this leader.
+    record Late() implements WriteResult {}
+
+    /// The agent knows no leader, or can't be asked.
+    record NoLeader() implements WriteResult {}
+
+    /// The leader answers neither a write nor a read, so this agent may be cut off from it.
+    record NoRead() implements WriteResult {}
+
+    /// The leader answers reads, but takes no write.
+    record NoWrite() implements WriteResult {}
+
+    /// Whether the cluster works, as far as it could be checked.
+    default boolean works() {
+        return this instanceof Committed || this instanceof NotChecked;
+    }
+
+    default boolean isOutage() {
+        return !works() && !(this instanceof Late);
+    }
+}
