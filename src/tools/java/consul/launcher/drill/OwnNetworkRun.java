@@ -1,6 +1,8 @@
 package consul.launcher.drill;
 
 import consul.launcher.drill.stage.Run;
+import consul.launcher.drill.stage.Scenario;
+import consul.launcher.testkit.Alarm;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.RealConsul;
@@ -32,6 +34,10 @@ public final class OwnNetworkRun {
         Optional<String> obstacle = InstanceNetwork.obstacle();
         if (obstacle.isPresent()) {
             return LEFT_OUT + ": it needs network namespaces and nftables: " + obstacle.get();
+        }
+        if (run.scenario() == Scenario.HISTORY) {
+            // The first call may fetch packages, and the run has no network.
+            Alarm.ofTemplate();
         }
         List<Object> java = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java"),

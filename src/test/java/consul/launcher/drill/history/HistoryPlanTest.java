@@ -42,6 +42,15 @@ final class HistoryPlanTest {
     }
 
     @Test
+    void fiveSeedsInARowStallTheLeaderAtLeastTwice() {
+        long count = plans(5).stream()
+                .filter(plan -> eventsOf(plan).contains(ServerFault.STALLED_LEADER))
+                .count();
+
+        assertTrue(count >= 2, count + " such histories");
+    }
+
+    @Test
     void everyHistoryStrikesAClient() {
         for (HistoryPlan plan : plans(1000)) {
             assertTrue(eventsOf(plan).stream().anyMatch(ClientFault.class::isInstance), plan::toString);

@@ -8,6 +8,7 @@ import consul.launcher.drill.stage.EcsService;
 import consul.launcher.drill.stage.EcsService.Pace;
 import consul.launcher.drill.stage.ServiceTemplate;
 import consul.launcher.drill.stage.Stage;
+import consul.launcher.testkit.Alarm;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
@@ -26,7 +27,8 @@ import java.util.regex.Pattern;
 
 /// A random history of a secure cluster under ECS. The faults of a [HistoryPlan] strike three servers and two clients,
 /// while applications look names up, and mostly write too. Then the faults end, and a person does what the launchers
-/// advise. [Retirements] judges the leaves, [ClientWatch] the clients' answers, and [LossOracle] the data.
+/// advise. [Retirements] judges the leaves, [ClientWatch] the clients' answers, [AlarmOracle] the status lines, and
+/// [LossOracle] the data.
 public final class HistoryDrill {
 
     private static final Duration LIMIT_OF_LOSS = Duration.ofMinutes(5);
@@ -96,6 +98,7 @@ public final class HistoryDrill {
         stage.cluster().useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
         stage.starter().set("CONSUL_QUORUM_RECOVERY", "auto");
         stage.starter().set("CONSUL_QUORUM_RECOVERY_MAX_LOSS", LIMIT_OF_LOSS.toSeconds() + "s");
+        stage.starter().set("CONSUL_STATUS_LOG", Alarm.MARK);
         restore.configure();
     }
 
@@ -122,7 +125,8 @@ public final class HistoryDrill {
         restore.saveSnapshot();
         servers.awaitHealthy();
         clients.awaitHealthy();
-        try (var watch = new ClientWatch(stage, catalog, clientAgents)) {
+        try (var watch = new ClientWatch(stage, catalog, clientAgents);
+                var alarms = new AlarmOracle(stage)) {
             watch.useNames();
             Instant calm = Instant.now();
             var faults = new HistoryFaults(stage, servers, clients, clientAgents);
@@ -134,6 +138,7 @@ public final class HistoryDrill {
             check(watch::judge);
             check(() -> Stage.require(stage.writes().goOn(Eventually.PATIENCE), "the application writes again"));
             stage.endWrites();
+            check(alarms::judge);
             check(stage.await()::sameData);
             check(() -> new LossOracle(stage, LIMIT_OF_LOSS, restore.allowedLoss()).judge(calm));
         }

@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ final class HistoryFaults {
     private final List<LocalAgent.Spec> places;
     private final List<LocalAgent> clientAgents;
     private final Set<LocalAgent.Spec> stopped = new LinkedHashSet<>();
+    private final Set<LocalAgent> stalled = new HashSet<>();
     private final List<Runnable> remedies = new ArrayList<>();
 
     HistoryFaults(Stage stage, EcsService servers, EcsService clients, List<LocalAgent> clientAgents) {
@@ -65,6 +68,9 @@ final class HistoryFaults {
             case CUT_RPC_AND_API -> lasting(stage.faults().cutOff(server, Traffic.RPC, Traffic.API));
             case CUT_PAIR -> lasting(network.cutBetween(address, addressAfter(place), Traffic.values()));
             case FULL_DISK -> lasting(on -> stage.faults().fillDisk(server, on));
+            case STALLED_DISK -> stallDisk(server);
+            case STALLED_LEADER ->
+                stage.servers().stream().filter(HistoryFaults::leads).forEach(this::stallDisk);
             case KILL_TASK -> server.kill();
             case KILL_OPERATOR -> server.jvm("operate").ifPresent(ProcessHandle::destroyForcibly);
             case EC2_DOWN -> breakEc2("status=503");
@@ -73,6 +79,17 @@ final class HistoryFaults {
         }
         if (fault != ServerFault.RETIRE) {
             retirements.testQuorum();
+        }
+    }
+
+    private static boolean leads(LocalAgent server) {
+        return server.leader().equals(Optional.of(server.spec().raftAddress()));
+    }
+
+    private void stallDisk(LocalAgent server) {
+        if (stalled.add(server)) {
+            remedies.add(stage.faults().stallDisk(server));
+            remedies.add(() -> stalled.remove(server));
         }
     }
 

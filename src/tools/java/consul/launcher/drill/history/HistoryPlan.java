@@ -59,6 +59,9 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
         /// It and the server in the next place don't reach each other.
         CUT_PAIR,
         FULL_DISK,
+        STALLED_DISK,
+        /// The disk of whichever server leads stalls.
+        STALLED_LEADER,
         KILL_TASK,
         KILL_OPERATOR,
         EC2_DOWN,
@@ -68,7 +71,7 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
 
         @Override
         public boolean hasPlace() {
-            return this != EC2_DOWN && this != DEPLOY && this != END;
+            return this != STALLED_LEADER && this != EC2_DOWN && this != DEPLOY && this != END;
         }
     }
 
@@ -130,6 +133,9 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
         /// Seconds in which even a leader decides whether it leaves.
         private static final List<Integer> PAUSES_FOR_A_LEAVE = List.of(30, 45);
 
+        /// Seconds that outlast the three minutes of the [AlarmOracle].
+        private static final List<Integer> PAUSES_FOR_AN_ALARM = List.of(210, 240);
+
         private final Random random;
         private final List<Step> steps = new ArrayList<>();
 
@@ -154,7 +160,14 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
             return new HistoryPlan(restoreMode, gap, hasWriter, steps);
         }
 
+        /// A fault that stops all writes, and leaves the leader in place.
+        private void stallLeader() {
+            add(ServerFault.STALLED_LEADER, 0, PAUSES_FOR_AN_ALARM);
+        }
+
         private void mix() {
+            stallLeader();
+            sometimes(() -> addServerFault(ServerFault.END, 0));
             List<Runnable> strikes = new ArrayList<>(Collections.nCopies(4, this::strikeServer));
             strikes.addAll(Collections.nCopies(2, this::strikeClient));
             Collections.shuffle(strikes, random);
@@ -164,13 +177,17 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
         private void retireBesideStall() {
             hasWriter = false;
             int follower = random.nextInt(1, SERVERS);
-            addServerFault(pick(List.of(ServerFault.CUT_RPC_AND_API, ServerFault.FULL_DISK)), follower);
+            addServerFault(
+                    pick(List.of(ServerFault.CUT_RPC_AND_API, ServerFault.FULL_DISK, ServerFault.STALLED_DISK)),
+                    follower);
             addServerFault(ServerFault.RETIRE, (follower + random.nextInt(1, SERVERS)) % SERVERS);
             strikeClient();
             strikeServer();
         }
 
         private void loseMajority() {
+            stallLeader();
+            addServerFault(ServerFault.END, 0);
             int first = random.nextInt(SERVERS);
             sometimes(this::strikeServer);
             addServerFault(ServerFault.TERMINATE, first);

@@ -1,7 +1,5 @@
 package consul.launcher.drill.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.drill.stage.EcsService;
 import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
@@ -11,7 +9,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.SmallDisk;
-import consul.launcher.testkit.Unchecked;
+import consul.launcher.testkit.StatusLines;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Causes the conditions of the template's alarms in a secure cluster, on the real clock, and mends each by the
 /// launcher's commands in the runbook.
@@ -33,7 +29,6 @@ public final class AlarmDrill {
     private final Stage stage;
     private final LocalCluster cluster;
     private final List<Alarm> alarms = Alarm.ofTemplate();
-    private final ObjectMapper json = new ObjectMapper();
 
     public AlarmDrill(Stage stage) {
         this.stage = stage;
@@ -193,15 +188,6 @@ public final class AlarmDrill {
     }
 
     private Set<String> raisedAt(Instant time) {
-        List<JsonNode> events = cluster.agents().stream()
-                .flatMap(agent -> agent.log().lines())
-                .filter(line -> line.startsWith("{") && line.endsWith("}"))
-                .distinct()
-                .map(line -> Unchecked.io(() -> json.readTree(line)))
-                .toList();
-        return alarms.stream()
-                .filter(alarm -> alarm.isRaised(events, time))
-                .map(Alarm::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return StatusLines.of(cluster).raised(alarms, time);
     }
 }

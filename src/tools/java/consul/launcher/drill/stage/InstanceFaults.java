@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// The faults that a scenario causes: lost instances, cuts of the network and full disks.
+/// The faults that a scenario causes: lost instances, cuts of the network and full or stalled disks.
 public final class InstanceFaults {
 
     private final LocalCluster cluster;
@@ -110,6 +110,34 @@ public final class InstanceFaults {
             }
         }
         report.note("the disk of " + agent + (full ? " is full" : " has room again"));
+    }
+
+    /// Stalls the disk for the Consul that runs now, until the result is run or the task ends. `strace` holds Consul's
+    /// syncs, which needs no root under `bin/lib/apart`.
+    public Runnable stallDisk(LocalAgent agent) {
+        List<Running> tracers = agent.processes("consul").stream()
+                .map(InstanceFaults::holdSyncs)
+                .toList();
+        Runnable release = () -> tracers.forEach(Running::close);
+        // Even a killed Consul ends only when strace lets it go.
+        var _ = agent.process().onExit().thenRun(release);
+        report.note("the disk of " + agent + " stalls");
+        return release;
+    }
+
+    private static Running holdSyncs(ProcessHandle consul) {
+        Running strace = Command.of(
+                        "strace",
+                        "-f",
+                        "-p",
+                        consul.pid(),
+                        "--trace=fsync,fdatasync",
+                        "--inject=fsync,fdatasync:delay_enter=3600s")
+                .start();
+        Eventually.until(
+                () -> "strace to attach: " + strace,
+                () -> strace.stderrSoFar().contains(" attached") || !consul.isAlive());
+        return strace;
     }
 
     /// The length of a fault, not a wait for something.
