@@ -18,7 +18,6 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
-import consul.launcher.host.process.RunningAgents;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.IdentityRule;
@@ -59,17 +58,28 @@ final class DoctorCommand {
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
         }
-        var disk = new DiskExam(AgentLocator.process(context).map(RunningAgents.Agent::process), Thread::sleep, report);
-        if (disk.run()) {
-            new OutageSurvey(context).agent().ifPresent(agent -> new WriteExam(agent, report).run());
+        Optional<WriteExam> write = beginWrite(words);
+        boolean hasDiskStalled = new DiskExam(context, report).run();
+        if (hasDiskStalled) {
+            write.ifPresent(WriteExam::run);
         } else {
-            checkEverything(words, disk);
+            checkEverything(words, write);
         }
         report.verdict();
         return report.exitCode();
     }
 
-    private void checkEverything(List<String> words, DiskExam disk) {
+    /// Only for the agent that runs here. Other arguments may mean another agent.
+    private Optional<WriteExam> beginWrite(List<String> words) {
+        if (!words.isEmpty() || AgentLocator.process(context).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<WriteExam> write = new OutageSurvey(context).agent().map(agent -> new WriteExam(agent, report));
+        write.ifPresent(WriteExam::begin);
+        return write;
+    }
+
+    private void checkEverything(List<String> words, Optional<WriteExam> write) {
         if (words.isEmpty()) {
             new OutageSurvey(context).ask().ifPresent(this::reportOutage);
         }
@@ -114,7 +124,7 @@ final class DoctorCommand {
                         ec2.tagged(),
                         protections,
                         catalog,
-                        disk,
+                        write,
                         report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();

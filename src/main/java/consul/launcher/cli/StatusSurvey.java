@@ -59,7 +59,11 @@ final class StatusSurvey {
     /// Autopilot asks the servers every 2 s, and waits up to 1 s for them.
     private static final Duration AUTOPILOT_ROUND = Duration.ofSeconds(4);
 
+    /// If Consul waits longer for its disk, the launcher's files there aren't read.
+    private static final Duration DISK_LIMIT = Duration.ofSeconds(10);
+
     private final LauncherContext context;
+    private final boolean isDiskLate;
     private final RunningSetup setup;
     private final Settings settings;
     private final Path data;
@@ -70,7 +74,10 @@ final class StatusSurvey {
     StatusSurvey(LauncherContext context, Duration timeout) throws TlsException {
         List<List<String>> running = AgentLocator.running(context);
         this.context = context;
-        this.setup = RunningSetup.findOrAssume(context);
+        this.isDiskLate = AgentLocator.waitsForDisk(context, Collections.min(List.of(DISK_LIMIT, timeout)));
+        this.setup = isDiskLate
+                ? RunningSetup.assumed(context.settings(), AgentRole.SERVER)
+                : RunningSetup.findOrAssume(context);
         this.settings = setup.agent().settings();
         this.data = AgentLocator.dataDirectory(context);
         this.deadline = new Deadline(timeout);
@@ -84,8 +91,10 @@ final class StatusSurvey {
         var probe = new AlarmFactsProbe(
                 setup.agent(), agent, new VoterProgress(), new LauncherFiles(data), context.clock());
         var protections = new ProtectionSurvey(setup, agent, deadline);
-        protections.askStore(
-                new SnapshotAge(setup.agent(), data, context.clock().instant()));
+        if (!isDiskLate) {
+            protections.askStore(
+                    new SnapshotAge(setup.agent(), data, context.clock().instant()));
+        }
 
         ApiAnswer<String> leader = pendingLeader.join();
         String leaderAddress = leader.toOptional().orElse("");
@@ -101,6 +110,7 @@ final class StatusSurvey {
         WriteResult write = pendingWrite.join();
 
         ServerAnswers answers = servers.join();
+        noteIfLate(Question.DISK, isDiskLate);
         noteIfLate(Question.LEADER, leader.isLate());
         noteIfLate(Question.WRITE, write instanceof WriteResult.Late);
         noteIfLate(Question.MEMBERS, answers.members().isLate());
@@ -121,7 +131,7 @@ final class StatusSurvey {
                 write,
                 late,
                 otherCluster.join(),
-                hasLeader ? Optional.empty() : new OutageSurvey(context).in(answers));
+                hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(context).in(answers));
     }
 
     private boolean mayWait() {

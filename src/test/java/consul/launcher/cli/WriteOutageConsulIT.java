@@ -67,10 +67,15 @@ final class WriteOutageConsulIT {
 
         diskOf(leader.spec()).stall();
 
-        assertOutage(followers.getFirst(), "look at the leader's disk and its log driver");
+        try (Running doctor = cluster.command(leader, "doctor").start()) {
+            assertOutage(followers.getFirst(), "look at the leader's disk and its log driver");
+            assertTrue(doctor.await().exits(1).stdout().contains("a disk has stalled"), doctor::toString);
+        }
         awaitStatusLines(cluster.running(), 0);
-        String doctor = cluster.ask(leader, "doctor").exits(1).stdout();
-        assertTrue(doctor.contains("a disk has stalled"), doctor);
+        String status = cluster.ask(leader, "status", "--json", "--timeout=15s")
+                .exits(2)
+                .stdout();
+        assertTrue(status.contains("this agent's disk"), status);
         cluster.ask(followers.getFirst(), "ready").exits(0);
         cluster.ask(followers.getFirst(), "health").exits(0);
 

@@ -38,6 +38,7 @@ import java.util.function.Supplier;
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
 ///
 /// @param tagged EC2's list of the instances with the servers' tag
+/// @param begunWrite see [WriteExam#begin]
 public record AgentExam(
         Settings settings,
         AgentRole role,
@@ -45,7 +46,7 @@ public record AgentExam(
         DescribeInstancesResult tagged,
         ProtectionExam protections,
         CatalogExam catalog,
-        DiskExam disk,
+        Optional<WriteExam> begunWrite,
         DoctorReport report) {
 
     /// Above the 7 s for which Consul holds a request while it looks for a leader, with time to spare on a busy
@@ -94,11 +95,8 @@ public record AgentExam(
         }
         reportLeader(diagnosis.patient().knownLeader().orElseThrow());
         reportHealth(diagnosis);
-        WriteResult write = new WriteExam(agent, report).run();
-        // In an idle cluster, that write may be Consul's first since the disk has stalled.
-        if (disk.run()) {
-            return;
-        }
+        WriteResult write =
+                begunWrite.orElseGet(() -> new WriteExam(agent, report)).run();
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
             var probe = new StallProbe(agent, dataDirectory(arguments));

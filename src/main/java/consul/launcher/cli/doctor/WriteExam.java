@@ -2,6 +2,7 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.api.Voters;
@@ -9,16 +10,38 @@ import consul.launcher.common.log.Docs;
 import consul.launcher.watch.status.WriteOutage;
 import consul.launcher.watch.status.WriteProbe;
 import consul.launcher.watch.status.WriteResult;
+import java.time.Duration;
 import java.util.List;
 
 /// Checks that the cluster takes a write.
-public record WriteExam(ConsulClient agent, DoctorReport report) {
+public final class WriteExam {
     private static final String TOPIC = "writes";
     private static final String RUNBOOK = "see " + Docs.runbook(WriteOutage.SECTION);
 
+    /// Enough for a write to reach the servers' disks.
+    private static final Duration HEAD_START = Duration.ofSeconds(2);
+
+    private final ConsulClient agent;
+    private final WriteProbe probe;
+    private final DoctorReport report;
+    private WriteResult early = new WriteResult.Late();
+
+    public WriteExam(ConsulClient agent, DoctorReport report) {
+        this.agent = agent;
+        this.probe = new WriteProbe(agent);
+        this.report = report;
+    }
+
+    /// Sends the write ahead of [#run], for the [DiskExam]: an idle Consul doesn't wait for its stalled disk.
+    public void begin() {
+        var deadline = new Deadline(HEAD_START);
+        String leader = deadline.ask(agent::leader).join().toOptional().orElse("");
+        early = probe.ask(leader, deadline);
+    }
+
     public WriteResult run() {
         String leader = agent.leader().toOptional().orElse("");
-        WriteResult result = new WriteProbe(agent).ask(leader);
+        WriteResult result = early.works() ? early : probe.ask(leader);
         switch (result) {
             case WriteResult.Committed _ -> report.ok(TOPIC, "a write goes through raft");
             case WriteResult.NotChecked write -> report.skipped(TOPIC, write.describe());

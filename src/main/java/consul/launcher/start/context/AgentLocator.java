@@ -8,6 +8,7 @@ import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.host.process.DiskWait;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
 import java.net.InetSocketAddress;
@@ -68,6 +69,14 @@ public final class AgentLocator {
     public static Optional<Agent> process(LauncherContext context) {
         List<Agent> agents = candidates(context.settings(), context.proc());
         return agents.size() == 1 ? Optional.of(agents.getFirst()) : Optional.empty();
+    }
+
+    /// Whether that process waits this long for a disk. Then even a read of a cached file can wait, to store its access
+    /// time, and no signal ends a command that waits there.
+    public static boolean waitsForDisk(LauncherContext context, Duration time) {
+        return process(context)
+                .filter(agent -> DiskWait.lasts(agent.process(), time))
+                .isPresent();
     }
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns

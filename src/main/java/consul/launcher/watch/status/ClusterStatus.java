@@ -60,13 +60,14 @@ public record ClusterStatus(
         CRITICAL
     }
 
-    /// The requests to the local agent.
+    /// The requests to the local agent, and to its disk.
     public enum Question {
         LEADER("the leader"),
         WRITE("a write"),
         MEMBERS("the members"),
         TOLERANCE("the failure tolerance"),
-        RESTORE("a pending restore");
+        RESTORE("a pending restore"),
+        DISK("this agent's disk");
 
         private final String subject;
 
