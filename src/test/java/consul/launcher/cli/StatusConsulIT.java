@@ -85,7 +85,7 @@ final class StatusConsulIT {
                     .stdout();
 
             assertTrue(allowed.contains("a write goes through raft"), allowed);
-            assertTrue(denied.contains("writes       not checked: the token needs key_prefix"), denied);
+            assertTrue(denied.contains("writes       not checked: the token lacks key_prefix"), denied);
             assertEquals(Optional.of("[]"), server.get("/v1/kv/?keys").map(String::strip));
             assertFalse(server.log().contains("/v1/txn"), server::log);
         }

@@ -2,15 +2,22 @@ package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.StateClient;
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.StallingDisk;
 import consul.launcher.testkit.Subnet;
+import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +102,7 @@ final class WriteOutageConsulIT {
                 + followers.getLast().spec().id();
         assertOutage(leader, "keep the leader running, and look at the disks of " + names);
         awaitStatusLines(cluster.running(), 0);
+        assertReadsOutlastHangingWrites();
     }
 
     @Test
@@ -164,6 +172,18 @@ final class WriteOutageConsulIT {
                 assertTrue(said.stdout().contains(remedy), said::toString);
             }
         }
+    }
+
+    /// As many runs of `status` would, this leaves more writes open than the 200 connections that Consul allows.
+    private void assertReadsOutlastHangingWrites() {
+        var address = new ConsulApiSettings.Address.Tcp(false, leader.spec().address(), 8500);
+        var settings = ConsulApiSettings.from(new Environment(Map.of()));
+        var state = new StateClient(Unchecked.io(() -> new ConsulClient(address, settings, Eventually.PATIENCE)));
+        for (int run = 0; run < 250; run++) {
+            state.writeNothing(Duration.ofMillis(30));
+        }
+        // A new connection, which this JVM's pool wouldn't make.
+        cluster.shell(leader, "consul catalog nodes -stale").exits(0);
     }
 
     private static void awaitStatusLines(List<LocalAgent> servers, int hasLeader) {

@@ -19,6 +19,8 @@ import okhttp3.Response;
 /// Consul counts connections by their source address, so a refused read is repeated from another loopback address.
 /// Writes are never repeated: they use the same source address as the last read. The spare address is used only when
 /// the limit is reached, since `http_config.allow_write_http_from` may not allow it. Safe for several threads.
+///
+/// The check of writes takes the [EmptyWriteRoute] instead.
 final class ConnectionLimit implements Interceptor {
 
     private static final Problem REACHED = new Problem(
@@ -35,6 +37,7 @@ final class ConnectionLimit implements Interceptor {
 
     private final Consumer<Problem> problems;
     private final AtomicBoolean reported = new AtomicBoolean();
+    private final EmptyWriteRoute emptyWrites = new EmptyWriteRoute();
     private volatile boolean reached;
 
     /// @param problems receives a warning the first time that the limit is reached
@@ -44,6 +47,9 @@ final class ConnectionLimit implements Interceptor {
 
     @Override
     public Response intercept(Chain chain) throws IOException {
+        if (chain.request().url().encodedPath().endsWith(EmptyWriteRoute.PATH)) {
+            return emptyWrites.intercept(chain);
+        }
         if (!chain.request().method().equals("GET")) {
             return reached ? fromSpareAddress(chain) : chain.proceed(chain.request());
         }

@@ -45,7 +45,7 @@ public record StateClient(ConsulClient agent) {
     ///
     /// @return false if the token may not write
     public ApiAnswer<Boolean> writeNothing(Duration limit) {
-        ApiRequest request = put("/v1/txn")
+        ApiRequest request = put(EmptyWriteRoute.PATH)
                 .needing(KEYS)
                 .withBody(EMPTY_WRITE)
                 .accepting(409) // the transaction was rolled back

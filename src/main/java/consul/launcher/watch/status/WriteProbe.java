@@ -27,9 +27,9 @@ public final class WriteProbe {
     private static final Duration WRITE_TIMEOUT = Duration.ofHours(1);
 
     /// A failed write is repeated, since elections and handovers fail writes too. Consul logs each failure.
-    private static final int ATTEMPTS = 8;
+    private static final int ATTEMPTS = 5;
 
-    private static final WriteResult DENIED = new WriteResult.NotChecked("the token needs " + StateClient.KEYS);
+    private static final WriteResult DENIED = new WriteResult.NotChecked("the token lacks " + StateClient.KEYS);
 
     private static final WriteResult FORBIDDEN =
             new WriteResult.NotChecked("the agent doesn't know the token, or its http_config forbids the request");
