@@ -18,7 +18,7 @@ final class EmptyWriteRoute implements Interceptor {
     private static final InetAddress SOURCE = InetAddress.ofLiteral("127.85.0.2");
 
     /// Short, since a firewall may drop that address.
-    private static final int CONNECT_SECONDS = 1;
+    private static final int CONNECT_MILLIS = 250;
 
     /// Consul's answer to an address that `http_config.allow_write_http_from` lacks.
     private static final String RESTRICTED = "Access is restricted";
@@ -36,7 +36,7 @@ final class EmptyWriteRoute implements Interceptor {
     private Optional<Response> fromOwnAddress(Chain chain) throws IOException {
         var sockets = new BoundSocketFactory(SOURCE);
         try {
-            Chain bound = chain.withSocketFactory(sockets).withConnectTimeout(CONNECT_SECONDS, TimeUnit.SECONDS);
+            Chain bound = chain.withSocketFactory(sockets).withConnectTimeout(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
             return unlessRestricted(bound.proceed(chain.request()));
         } catch (IOException e) {
             if (sockets.hasConnected()) {

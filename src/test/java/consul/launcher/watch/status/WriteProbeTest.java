@@ -57,7 +57,13 @@ final class WriteProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"429, rate limit exceeded", "503, rate limit exceeded", "409, Permission denied", "403, ACL not found"})
+    @CsvSource({
+        "429, rate limit exceeded",
+        "503, rate limit exceeded",
+        "409, Permission denied",
+        "403, ACL not found",
+        "500, unable to parse remote addr"
+    })
     void takesARefusalForNoOutage(int status, String text) {
         agent.next.put(TXN, MockServers.reply(status, text));
 
