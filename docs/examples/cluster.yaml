@@ -450,6 +450,7 @@ Resources:
             - {Name: CONSUL_STALE_LOOKUPS, Value: "true"}
             - {Name: CONSUL_MAX_CONNS_PER_CLIENT, Value: "10000"}
             - {Name: CONSUL_RAFT_MULTIPLIER, Value: {Ref: RaftMultiplier}}
+            - {Name: CONSUL_DISK_STALL_TIMEOUT, Value: 20s}
             - {Name: CONSUL_STOP_TIMEOUT, Value: 100s}
             - {Name: CONSUL_LAUNCH_HOOK, Value: launch}
             - {Name: CONSUL_TERMINATION_HOOK, Value: leave}

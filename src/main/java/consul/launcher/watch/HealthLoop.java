@@ -55,7 +55,8 @@ final class HealthLoop {
         this.probe = new ConditionProbe(
                 agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
         var stallProbe = new StallProbe(agent.client(), agent.files().data());
-        this.stall = new StallPoll(stallProbe, agent.clock().instant(), log);
+        this.stall = new StallPoll(
+                stallProbe, this::hasDiskStalledSince, agent.clock().instant(), log);
         this.log = log;
         this.failures = log.withoutRepetitions();
         this.health = HealthCheck.starting(agent.clock().instant());
@@ -100,6 +101,13 @@ final class HealthLoop {
         failures.guard(
                 "comparing the raft log with the leader's",
                 () -> stall.poll(hasLeader, agent.clock().instant()));
+    }
+
+    private boolean hasDiskStalledSince(Instant time) {
+        return agent.controls()
+                .diskWatch()
+                .filter(disk -> disk.hasStalledSince(time))
+                .isPresent();
     }
 
     private void attempt(HealthFile file, ReadinessPoll readiness) {

@@ -121,6 +121,7 @@ final class PollLoop {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
         agent.reporting().statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
+        agent.controls().diskWatch().ifPresent(watch -> attempt(() -> threads.start("disk", watch::run)));
         if (agent.serverStart().defersBootstrap()) {
             awaitOpenApi(sleeper);
         }

@@ -7,6 +7,7 @@ import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.health.StallProbe.Progress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 
 /// Warns once if a supervised server has stalled, and says when it stores entries again. It restarts nothing, since
 /// Consul may not start on a disk that is still full.
@@ -17,6 +18,7 @@ final class StallPoll {
     private static final String TOPIC = "stall";
 
     private final StallProbe probe;
+    private final Predicate<Instant> hasDiskStalledSince;
     private final Log log;
 
     /// Consul logs each denied request as an error.
@@ -24,8 +26,9 @@ final class StallPoll {
 
     private Instant due;
 
-    StallPoll(StallProbe probe, Instant start, Log log) {
+    StallPoll(StallProbe probe, Predicate<Instant> hasDiskStalledSince, Instant start, Log log) {
         this.probe = probe;
+        this.hasDiskStalledSince = hasDiskStalledSince;
         this.due = start.plus(INTERVAL);
         this.log = log;
     }
@@ -45,15 +48,22 @@ final class StallPoll {
         ApiAnswer<Progress> answer = probe.observe(now);
         if (answer instanceof ApiAnswer.Ok(Progress progress)) {
             denials.reset();
-            report(progress);
+            report(progress, now);
         } else if (answer instanceof ApiAnswer.Denied) {
             denials.failed();
         }
     }
 
-    private void report(Progress progress) {
+    /// A stall of the disk that has just ended counts too, since raft takes a while to send entries again.
+    private void warn(Instant now) {
+        boolean isDisk = hasDiskStalledSince.test(now.minus(StallProbe.CONFIRMATION));
+        String warning = (isDisk ? StallProbe.problemOfDisk() : StallProbe.problem()).line();
+        log.warnOnce(TOPIC, warning, warning);
+    }
+
+    private void report(Progress progress, Instant now) {
         switch (progress) {
-            case STALLED -> log.warnOnce(TOPIC, TOPIC, StallProbe.problem().line());
+            case STALLED -> warn(now);
             case STORING -> log.fixed(TOPIC, "this server stores the leader's writes again");
             case RECEIVING, BEHIND -> {}
         }

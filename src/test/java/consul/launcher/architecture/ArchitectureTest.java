@@ -52,6 +52,7 @@ final class ArchitectureTest {
             "watch.status",
             "watch.dispatch",
             "watch.client",
+            "watch.disk",
             "watch.context",
             "watch.stop",
             "watch",

@@ -46,6 +46,7 @@ final class PlanGateTest {
                 "SERVER CONSUL_STOP_TIMEOUT=soon",
                 "SERVER CONSUL_LEAVE=sometimes",
                 "SERVER CONSUL_RAFT_MULTIPLIER=0",
+                "SERVER CONSUL_DISK_STALL_TIMEOUT=14s",
                 "SERVER CONSUL_LAUNCH_HOOK=a.b",
                 "SERVER CONSUL_LAUNCH_HOOK=hook AWS_ENDPOINT_URL_AUTO_SCALING=nowhere",
                 "SERVER CONSUL_SNAPSHOT_URL=s3://bucket AWS_USE_FIPS_ENDPOINT=maybe",

@@ -7,72 +7,28 @@ import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.contract.NeedsRoot;
-import consul.launcher.testkit.ClusterSecrets;
-import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
-import consul.launcher.testkit.StallingDisk;
-import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
-import java.nio.file.Path;
+import consul.launcher.testkit.WithStallingServers;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The status line, `status` and `doctor` in a cluster whose leader answers reads, but takes no write.
 @Tag("slow")
-final class WriteOutageConsulIT {
-    private static final List<String> ADDRESSES = Subnet.reserve().addresses(11, 12, 13);
-
-    /// Sends the log through a pipe, as Docker does.
-    private static final String PIPED_LOG = """
-            [[ $1 != run ]] || exec > >(exec cat) 2>&1
-            exec "$launcher" "$@"
-            """;
-
-    private final List<LocalAgent.Spec> instances = IntStream.range(0, 3)
-            .mapToObj(number -> LocalAgent.Spec.server("i-0aa0000000000001" + number, ADDRESSES.get(number)))
-            .toList();
-    private final Map<LocalAgent.Spec, StallingDisk> disks = new HashMap<>();
-
-    private LocalCluster cluster;
-
-    @SuppressWarnings("NullAway.Init") // set by form
-    private LocalAgent leader;
-
-    private List<LocalAgent> followers = List.of();
-
-    @BeforeEach
-    void createCluster(@TempDir Path directory) {
-        cluster = LocalCluster.ofBuiltLauncher(directory, ADDRESSES);
-    }
-
-    @AfterEach
-    void endCluster() {
-        disks.values().forEach(StallingDisk::close);
-        cluster.running().forEach(LocalAgent::kill);
-        cluster.close();
-    }
-
+final class WriteOutageConsulIT extends WithStallingServers {
     @NeedsRoot
     @Test
     void namesTheLeaderAndItsDiskIfThatStalls() {
         mountDisks();
-        Map<String, String> secrets = ClusterSecrets.all(cluster);
-        cluster.useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
-        form(secrets);
+        formWithStatusLines(secrets());
 
-        diskOf(leader.spec()).stall();
+        diskOf(leader).stall();
 
         try (Running doctor = cluster.command(leader, "doctor").start()) {
             assertOutage(followers.getFirst(), "look at the leader's disk and its log driver");
@@ -86,7 +42,7 @@ final class WriteOutageConsulIT {
         cluster.ask(followers.getFirst(), "ready").exits(0);
         cluster.ask(followers.getFirst(), "health").exits(0);
 
-        diskOf(leader.spec()).resume();
+        diskOf(leader).resume();
         awaitStatusLines(cluster.running(), 1);
     }
 
@@ -94,9 +50,9 @@ final class WriteOutageConsulIT {
     @Test
     void namesBothFollowersIfTheirDisksStall() {
         mountDisks();
-        form(Map.of());
+        formWithStatusLines(Map.of());
 
-        followers.forEach(follower -> diskOf(follower.spec()).stall());
+        followers.forEach(follower -> diskOf(follower).stall());
 
         String names = followers.getFirst().spec().id() + ", "
                 + followers.getLast().spec().id();
@@ -107,14 +63,9 @@ final class WriteOutageConsulIT {
 
     @Test
     void namesTheLeaderIfItsLogBlocksAtASnapshot() {
-        instances.forEach(instance -> cluster.wrapLauncher(instance, PIPED_LOG));
-        form(Map.of());
-        String reader = Long.toString(leader.processes("cat").getFirst().pid());
-
-        Running.send("STOP", reader);
-        Command.of("dd", "if=/dev/zero", "of=/proc/" + reader + "/fd/0", "bs=1", "oflag=nonblock")
-                .run()
-                .exits(1);
+        pipeLogs();
+        formWithStatusLines(Map.of());
+        String reader = blockLog(leader);
         LocalCluster.until("a snapshot to block the writes", () -> {
             leader.get("/v1/snapshot", 200, 1000);
             return leader.put("/v1/kv/key", "value", 3000) == 0;
@@ -127,39 +78,12 @@ final class WriteOutageConsulIT {
         awaitStatusLines(cluster.running(), 1);
     }
 
-    private StallingDisk diskOf(LocalAgent.Spec instance) {
-        return Objects.requireNonNull(disks.get(instance));
-    }
-
-    private void mountDisks() {
-        instances.forEach(instance -> disks.put(instance, new StallingDisk(cluster, instance)));
-    }
-
-    private void form(Map<String, String> secrets) {
-        List<LocalAgent> servers =
-                instances.stream().map(instance -> start(instance, secrets)).toList();
-        cluster.awaitFormed();
-        for (LocalAgent server : servers) {
-            LocalCluster.until(
-                    server::logTail, () -> cluster.ask(server, "health").exitCode() == 0);
-        }
-        awaitStatusLines(servers, 1);
-        String address = servers.getFirst().leader().orElseThrow();
-        leader = servers.get(ADDRESSES.indexOf(address.replace(":8300", "")));
-        followers = servers.stream().filter(server -> server != leader).toList();
-    }
-
-    /// With Consul's default timing, so that a busy machine causes no election.
-    private LocalAgent start(LocalAgent.Spec instance, Map<String, String> secrets) {
-        Map<String, String> variables = cluster.variables("", ADDRESSES);
+    private void formWithStatusLines(Map<String, String> secrets) {
         variables.putAll(secrets);
-        variables.put("CONSUL_HTTP_ADDR", instance.at(8500));
         variables.put("CONSUL_STATUS_LOG", "own");
         variables.put("CONSUL_LAUNCHER_JVM_OPTIONS", "-Dconsul.launcher.statusSeconds=5");
-        if (disks.containsKey(instance)) {
-            variables.put("CONSUL_DATA_DIR", diskOf(instance).data().toString());
-        }
-        return cluster.start(instance, variables);
+        form();
+        awaitStatusLines(cluster.running(), 1);
     }
 
     private void assertOutage(LocalAgent asked, String remedy) {

@@ -181,7 +181,7 @@ public final class FakeAgent implements AutoCloseable {
         return switch (path) {
             case "/v1/operator/autopilot/health" -> reply(200, health());
             case "/v1/operator/raft/transfer-leader" -> reply(200, "{\"Success\": true}");
-            case "/v1/operator/raft/configuration" -> reply(200, health());
+            case "/v1/operator/raft/configuration", "/v1/operator/raft/configuration?stale" -> reply(200, health());
             case "/v1/txn" -> reply(409, "{\"Errors\": [{\"What\": \"failed to set key, index is stale\"}]}");
             case "/v1/agent/leave" -> reply(200, "");
             case "/v1/status/leader" -> reply(200, "\"" + leader + "\"");

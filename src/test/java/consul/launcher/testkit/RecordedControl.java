@@ -2,12 +2,26 @@ package consul.launcher.testkit;
 
 import consul.launcher.host.process.AgentControl;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Stands in for the supervisor, and lists what it is asked to do with Consul.
 public final class RecordedControl implements AgentControl {
 
+    public static final long PID = 7;
+
     public final List<String> actions = new CopyOnWriteArrayList<>();
+
+    @Override
+    public Optional<Long> pid() {
+        return Optional.of(PID);
+    }
+
+    @Override
+    public boolean killAndRestart() {
+        actions.add("kill");
+        return true;
+    }
 
     @Override
     public void pause() {

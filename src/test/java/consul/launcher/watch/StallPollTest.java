@@ -33,6 +33,7 @@ final class StallPollTest {
 
     private final RecordedLog log = new RecordedLog();
     private Instant now = Instant.EPOCH;
+    private Instant diskStalledUntil = Instant.MIN;
     private StallPoll stall;
 
     @BeforeEach
@@ -40,7 +41,8 @@ final class StallPollTest {
         agent.leader = LEADER.address();
         agent.configuration = List.of(agent.asVoter(), LEADER);
         agent.lastIndexes.put(LEADER.id(), 200L);
-        stall = new StallPoll(new StallProbe(agent.open(), data), now, log.log());
+        stall = new StallPoll(
+                new StallProbe(agent.open(), data), time -> diskStalledUntil.isAfter(time), now, log.log());
     }
 
     private void pollFor(int seconds) {
@@ -58,6 +60,18 @@ final class StallPollTest {
         agent.index = 200;
         pollFor(180);
         assertEquals(1, log.count("this server stores the leader's writes again"));
+    }
+
+    @Test
+    void namesAStalledDiskAndAdvisesARestartOnlyLongAfterIt() {
+        diskStalledUntil = now.plusSeconds(180);
+        pollFor(200);
+        assertEquals(1, log.count("stores none of the leader's writes, since its disk has stalled"));
+        assertEquals(0, log.count("restart"));
+
+        pollFor(60);
+
+        assertEquals(1, log.count(WARNING));
     }
 
     @Test

@@ -161,7 +161,8 @@ abstract class WithWatch {
                 new WatchedAgent.Controls(
                         new ConsulPause(supervisor, files, () -> now, log.log()),
                         operators,
-                        () -> new ServerSearch(List.of(), List.of(), List.of())),
+                        () -> new ServerSearch(List.of(), List.of(), List.of()),
+                        Optional.empty()),
                 new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty(), Optional.empty()),
                 new WatchedAgent.Stopping(
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),

@@ -29,6 +29,7 @@ public final class ReadmeFigures {
                 | | fewest voters, running or not | %s |
                 | the clients are deployed | time without the local API | %s; with a standby %s |
                 | the leader freezes | time without writes | %s |
+                | the leader's disk stalls for a minute | time without writes | %s |
                 | two of three servers are lost | time to a leader | by hand | by hand | by hand | %s |
                 | all servers are lost | time from the new servers' start to the restore | by hand | by hand | by hand | %s |
 
@@ -41,6 +42,7 @@ public final class ReadmeFigures {
                         seconds(row(page, "seconds without the local API")),
                         cells(row(page, "no API, longest handover")),
                         seconds(row(behind(page, "the leader freezes"), "seconds without a write")),
+                        seconds(row(behind(page, "the leader's disk stalls for a minute"), "seconds without a write")),
                         seconds(row(page, "seconds from the loss to a leader")),
                         seconds(row(page, "seconds from the new servers' start to the data")));
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));

@@ -7,6 +7,7 @@ import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.StallingDisk;
 import consul.launcher.testkit.Unchecked;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -238,6 +239,8 @@ public final class Main {
         String result = "ok";
         try {
             new ScenarioPlayer(run.scenario(), stage).play();
+        } catch (StallingDisk.Unavailable e) {
+            result = OwnNetworkRun.LEFT_OUT + ": " + e.getMessage();
         } catch (AssertionError | RuntimeException e) {
             result = "FAILED: " + e.getMessage();
             stage.report().note(result);

@@ -39,6 +39,7 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
                 }
             }
             case ECS_VERSUS_SCRIPT -> new ScriptComparison(stage).play();
+            case DISK_VERSUS_SCRIPT -> new ScriptComparison(stage).playStalledDisk();
             case FIRST_LEADER -> new FirstLeaderDrill(stage).play();
             case FAILOVER_1 -> new FailoverDrill(stage).play(1);
             case FAILOVER_2 -> new FailoverDrill(stage).play(2);

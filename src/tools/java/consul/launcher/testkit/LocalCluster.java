@@ -59,6 +59,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Ec2Mock ec2;
     private final List<LocalAgent> agents = new ArrayList<>();
     private final Map<LocalAgent.Spec, Path> otherLaunchers = new ConcurrentHashMap<>();
+    private final Map<LocalAgent.Spec, List<Object>> ownPrefixes = new ConcurrentHashMap<>();
     private final String mark = UUID.randomUUID().toString();
     private volatile Optional<InstanceNetwork> network = Optional.empty();
     private volatile List<Object> prefix = List.of();
@@ -141,10 +142,16 @@ public final class LocalCluster implements AutoCloseable {
         prefix = words;
     }
 
+    /// As above, for one instance.
+    public void usePrefix(LocalAgent.Spec spec, List<Object> words) {
+        ownPrefixes.put(spec, words);
+    }
+
     /// A command that runs on an instance.
     private Command commandOn(LocalAgent.Spec spec, Object... words) {
         List<String> enter = network.map(it -> it.enter(spec.address())).orElse(List.of());
-        return Command.of(enter, prefix, words).without("");
+        return Command.of(enter, prefix, ownPrefixes.getOrDefault(spec, List.of()), words)
+                .without("");
     }
 
     /// Where the instances reach the mock's APIs.
@@ -271,7 +278,7 @@ public final class LocalCluster implements AutoCloseable {
             case LAUNCHER -> List.of(launcherOf(spec), "run");
             case CONSUL_AGENT -> List.of(launcherOf(spec), "run", "consul");
             case SHELL -> List.of("sh", "-ec", "exec consul \"$@\"", "sh");
-            case SCRIPT -> List.of("sh", SCRIPT);
+            case SCRIPT -> List.of("sh", SCRIPT.toAbsolutePath());
         };
         // Under nohup, or in the background, it would ignore some signals.
         Running process = commandOn(spec, "env", "--default-signal", program, "agent", arguments)

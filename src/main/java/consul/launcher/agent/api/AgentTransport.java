@@ -248,8 +248,11 @@ final class AgentTransport {
             }
         }
         String why = ResourceLimits.describe(error).orElse("no answer from " + address() + ": " + cause);
-        location.expire();
         boolean sent = error instanceof HttpException http && http.isSent();
+        // An agent that takes a request still listens there, and a search would read files on a disk that may stall.
+        if (!sent) {
+            location.expire();
+        }
         return new Unreachable<>(why, sent);
     }
 }

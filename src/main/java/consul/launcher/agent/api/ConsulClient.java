@@ -138,6 +138,12 @@ public final class ConsulClient {
                 get("/v1/catalog/service/consul-launcher-none?leader").within(limit));
     }
 
+    /// The same read, which the leader answers only after raft has confirmed that it still leads.
+    public ApiAnswer<String> readConsistently(Duration limit) {
+        return transport.text(
+                get("/v1/catalog/service/consul-launcher-none?consistent").within(limit));
+    }
+
     /// The same read, which a server that knows its leader answers from its own state.
     public ApiAnswer<String> readOwnState(Duration limit) {
         return transport.text(get(STALE_READ).within(limit));
@@ -287,6 +293,12 @@ public final class ConsulClient {
     public ApiAnswer<List<String>> raftIds() {
         ApiRequest request = get("/v1/operator/raft/configuration").needing(AclRule.OPERATOR_READ);
         return transport.json(request, json -> Json.list(json, "Servers", server -> Json.text(server, "ID")));
+    }
+
+    /// The servers of this server's own raft configuration.
+    public ApiAnswer<List<RaftServer>> ownRaftServers() {
+        ApiRequest request = get("/v1/operator/raft/configuration?stale").needing(AclRule.OPERATOR_READ);
+        return transport.json(request, json -> Json.list(json, "Servers", RaftServer::of));
     }
 
     /// Autopilot's `min_quorum`, as the cluster's state has it.

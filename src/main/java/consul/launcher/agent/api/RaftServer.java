@@ -1,5 +1,7 @@
 package consul.launcher.agent.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,10 @@ public record RaftServer(String id, String address, boolean voter) {
 
     /// A server as Go prints it in the statistics.
     private static final Pattern PRINTED = Pattern.compile("\\{Suffrage:(\\w+) ID:(\\S+) Address:([^ }]+)}");
+
+    static RaftServer of(JsonNode json) throws JsonException {
+        return new RaftServer(Json.text(json, "ID"), Json.text(json, "Address"), Json.flag(json, "Voter"));
+    }
 
     /// Parses the statistics' `latest_configuration`: `[{Suffrage:Voter ID:… Address:ip:8300} {…}]`.
     static List<RaftServer> printed(String text) throws JsonException {

@@ -14,9 +14,15 @@ import java.util.regex.Pattern;
 /// stop `-dev` or `-help`, nor an agent whose arguments override the variable.
 public record AgentSettings(Environment environment) {
 
+    /// A disk that is only busy answers sooner.
+    public static final int SHORTEST_STALL_SECONDS = 15;
+
     /// The agent's variables that become no flag of their own.
-    private static final List<Variable<?>> WITHOUT_FLAG =
-            List.of(Variables.CONSUL_STATUS_LOG, Variables.AWS_REGION, Variables.AWS_DEFAULT_REGION);
+    private static final List<Variable<?>> WITHOUT_FLAG = List.of(
+            Variables.CONSUL_DISK_STALL_TIMEOUT,
+            Variables.CONSUL_STATUS_LOG,
+            Variables.AWS_REGION,
+            Variables.AWS_DEFAULT_REGION);
 
     /// The EC2 tag that the cluster's instances share.
     public record Tag(String key, String value) {

@@ -241,6 +241,18 @@ public final class Variables {
             .onlyFor(Variable.Users.SERVERS)
             .addTo(ALL);
 
+    public static final Variable<Duration> CONSUL_DISK_STALL_TIMEOUT = declare(
+                    "CONSUL_DISK_STALL_TIMEOUT",
+                    ValueTypes.timeOfAtLeast(AgentSettings.SHORTEST_STALL_SECONDS),
+                    Part.AGENT)
+            .meaning(
+                    "servers only: after this time [a leader whose disk stalls](availability.md#a-leader-whose-disk-stalls)"
+                            + " is killed; if unset, the launcher only warns")
+            .remedy("set it to a time of at least 15s, for example 20s")
+            .ifWrong("the launcher only warns of a stalled disk")
+            .onlyFor(Variable.Users.SERVERS)
+            .addTo(ALL);
+
     public static final Variable<String> CONSUL_STATUS_LOG = declare("CONSUL_STATUS_LOG", ValueTypes.TEXT, Part.AGENT)
             .meaning("servers only: turns [the status line](alarms.md#the-status-line) on. The value becomes that"
                     + " line's `mark`")

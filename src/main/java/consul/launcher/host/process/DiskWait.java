@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -36,7 +35,7 @@ public record DiskWait(Path thread, String switches) {
     /// The current waits of a process. Empty if it has ended, or the system doesn't show them.
     ///
     /// @param process its directory in `/proc`
-    static Set<DiskWait> of(Path process) {
+    public static Set<DiskWait> of(Path process) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
             return threads.map(DiskWait::ofThread).flatMap(Optional::stream).collect(Collectors.toSet());
         } catch (IOException | UncheckedIOException e) {
@@ -46,11 +45,11 @@ public record DiskWait(Path thread, String switches) {
 
     private static Optional<DiskWait> ofThread(Path thread) {
         try {
-            List<String> status = Files.readAllLines(thread.resolve("status"), StandardCharsets.ISO_8859_1);
-            if (status.stream().noneMatch(line -> line.startsWith("State:\tD"))) {
+            String status = Files.readString(thread.resolve("status"), StandardCharsets.ISO_8859_1);
+            if (!status.contains("State:\tD")) {
                 return Optional.empty();
             }
-            return status.stream()
+            return status.lines()
                     .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
                     .findFirst()
                     .map(switches -> new DiskWait(thread, switches));

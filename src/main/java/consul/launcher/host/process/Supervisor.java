@@ -6,6 +6,7 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -64,7 +65,10 @@ public final class Supervisor implements AgentControl {
     private final CompletableFuture<Void> lifetime = new CompletableFuture<>();
 
     private Phase phase = Phase.RUNNING;
-    private @Nullable Child child;
+    private volatile @Nullable Child child;
+
+    /// The child that [#killAndRestart] has killed last.
+    private volatile @Nullable Child toRestart;
     /// The first stop signal; empty until there is one.
     private String stopSignal = "";
     private CompletableFuture<Void> pauseRequest = new CompletableFuture<>();
@@ -140,6 +144,22 @@ public final class Supervisor implements AgentControl {
         process.command(
                 process.command().stream().filter(it -> !it.equals(word)).toList());
         await(request -> onResume(process, request));
+    }
+
+    @Override
+    public Optional<Long> pid() {
+        return Optional.ofNullable(child).map(running -> running.process().pid());
+    }
+
+    @Override
+    public boolean killAndRestart() {
+        Child running = child;
+        toRestart = running;
+        if (running == null || running.send("KILL")) {
+            return true;
+        }
+        toRestart = null;
+        return false;
     }
 
     private ProcessBuilder prepareRestart() {
@@ -262,16 +282,19 @@ public final class Supervisor implements AgentControl {
     }
 
     private void onExit(int code) {
+        boolean wasKilledToRestart = child == toRestart;
         child = null;
         events.cancelTimer();
         if (phase == Phase.PAUSING) {
             enterPause();
         } else if (phase == Phase.CUT_SHORT) {
             end(STOPPED_WITHOUT_LEAVING);
+        } else if (wasKilledToRestart && stopSignal.isEmpty() && phase != Phase.LEAVING) {
+            startChild(prepareRestart());
         } else if (phase == Phase.RUNNING && listener.restartsAfter(code)) {
             startChild(prepareRestart());
         } else {
-            if (!killed) {
+            if (!killed && !wasKilledToRestart) {
                 SignalDeath.of(code, stopSignal).ifPresent(log::error);
             }
             exitCode = code;
@@ -295,6 +318,7 @@ public final class Supervisor implements AgentControl {
     private void onResume(ProcessBuilder process, CompletableFuture<Void> request) {
         if (phase == Phase.PAUSED) {
             events.cancelTimer();
+            phase = Phase.RUNNING;
             startChild(process);
         }
         if (child != null) {
@@ -314,7 +338,6 @@ public final class Supervisor implements AgentControl {
         try {
             child = Child.start(process.inheritIO(), options.session(), options.stopTimeout());
             child.onExit(code -> events.post(() -> onExit(code)));
-            phase = Phase.RUNNING;
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
             log.error("can't start " + process.command().getFirst() + ": "

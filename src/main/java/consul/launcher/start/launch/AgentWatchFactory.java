@@ -37,6 +37,7 @@ import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.watch.client.DnsCache;
 import consul.launcher.watch.context.WatchedAgent;
+import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Dispatcher;
 import consul.launcher.watch.dispatch.OperatorCommand;
@@ -114,7 +115,8 @@ final class AgentWatchFactory {
         var controls = new WatchedAgent.Controls(
                 pause,
                 new Dispatcher(operator, room, pause, observations, clock, log),
-                () -> ServerSearch.run(operator, log));
+                () -> ServerSearch.run(operator, log),
+                diskWatch(control, client, profile, identity, clock));
         var reporting = new WatchedAgent.Reporting(
                 features(),
                 observations,
@@ -131,6 +133,18 @@ final class AgentWatchFactory {
                 ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, clock))
                 : ClientSetup.NONE;
         return new WatchedAgent(profile, client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
+    }
+
+    private Optional<DiskWatch> diskWatch(
+            AgentControl control, ConsulClient client, AgentProfile profile, Identity identity, SteadyClock clock) {
+        if (!profile.isServer()) {
+            return Optional.empty();
+        }
+        Optional<TerminationNotices> notices =
+                profile.has(Duty.TERMINATION_HOOK) ? notices(identity) : Optional.empty();
+        var server = new DiskWatch.Server(control, client, expectedNode(), notices);
+        Optional<Duration> timeout = settings.environment().value(Variables.CONSUL_DISK_STALL_TIMEOUT);
+        return Optional.of(new DiskWatch(server, timeout, context.proc(), clock, log));
     }
 
     private OperatorRoom room(AgentProfile profile, ConsulClient client) {

@@ -7,6 +7,7 @@ import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.catalog.CatalogPoll;
 import consul.launcher.watch.client.ClientSetup;
+import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.dispatch.ServerSearch;
@@ -36,7 +37,12 @@ public record WatchedAgent(
     /// The ways to act on Consul and its cluster.
     ///
     /// @param serverSearch asks EC2 for the servers' instances, and waits for the answer
-    public record Controls(ConsulPause pause, Operators operators, Supplier<ServerSearch> serverSearch) {}
+    /// @param diskWatch empty unless the agent is a server
+    public record Controls(
+            ConsulPause pause,
+            Operators operators,
+            Supplier<ServerSearch> serverSearch,
+            Optional<DiskWatch> diskWatch) {}
 
     /// What the polls report, and to whom.
     ///

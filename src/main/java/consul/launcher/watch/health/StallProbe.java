@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class StallProbe {
 
     /// After a restart or a cut, raft takes up to 10 s to give up a connection, and backs off for 10 s more.
-    private static final Duration CONFIRMATION = Duration.ofSeconds(30);
+    public static final Duration CONFIRMATION = Duration.ofSeconds(30);
+
+    private static final String FAULT = "this server stores none of the leader's writes";
 
     public enum Progress {
         /// The log has the leader's entries, or has grown since the last observation.
@@ -45,8 +47,13 @@ public final class StallProbe {
 
     public static Problem problem() {
         return new Problem(
-                "this server stores none of the leader's writes",
+                FAULT,
                 "free its disk if it is full, and then restart this server; see " + Docs.runbook("stalled-voter"));
+    }
+
+    /// The same fault with a cause that no restart ends.
+    public static Problem problemOfDisk() {
+        return new Problem(FAULT + ", since its disk has stalled", "see " + Docs.runbook("stalled-disk"));
     }
 
     /// Needs a leader, `agent = "read"` and `operator = "read"`.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Command;
@@ -136,6 +137,28 @@ final class SupervisorProcessIT {
             case "stack" -> throw new StackOverflowError("as if");
             default -> throw new IllegalStateException("as if");
         }
+    }
+
+    @Test
+    void restartsAKilledChildAndKeepsTheOpenDecision() throws Exception {
+        var decision = new CompletableFuture<Consumer<Way>>();
+        decide = decision::complete;
+        CompletableFuture<Integer> end = supervise(LONG);
+        child(1);
+        instanceEnds.get().run();
+        awaitDecision(1);
+
+        assertTrue(control.get().killAndRestart());
+        Call second = child(2);
+        raise("TERM");
+        assertGetsExactly(List.of(), second);
+        decision.get().accept(Way.SIGNAL);
+
+        assertEquals("TERM", second.awaitSignals(3).getLast());
+        assertEquals(1, decisions.get());
+        control.get().killAndRestart();
+        assertEquals(137, code(end), "a stopping child isn't restarted");
+        assertEquals("", log.toString());
     }
 
     /// A signal that came before the handlers were set ends the JVM, and Consul would run on without it.

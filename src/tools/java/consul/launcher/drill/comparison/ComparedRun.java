@@ -7,16 +7,21 @@ import consul.launcher.drill.load.Probe;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.StallingDisk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /// Takes a new cluster of one contender through the events, and adds what it measures to the results.
 final class ComparedRun implements AutoCloseable {
 
     private static final Duration QUIET_TIME = Duration.ofSeconds(15);
+    private static final Duration STALL = Duration.ofMinutes(1);
 
     /// Raft's and gossip's timers are random, so one election says little.
     private static final int FREEZES = 5;
@@ -27,6 +32,7 @@ final class ComparedRun implements AutoCloseable {
     private final Results results;
     private final List<WriteLoad> allWrites = new ArrayList<>();
     private final List<Answers> allAnswers = new ArrayList<>();
+    private final Map<LocalAgent.Spec, StallingDisk> disks = new HashMap<>();
 
     ComparedRun(Contender contender, Stage stage, Results results) {
         this.contender = contender;
@@ -118,12 +124,39 @@ final class ComparedRun implements AutoCloseable {
         leader.signalConsul("STOP");
         List<WriteLoad> writes = startWrites();
         try {
-            stage.until("a write through each client", () -> writes.stream().allMatch(WriteLoad::hasSucceeded));
+            awaitSuccess(writes);
         } finally {
             writes.forEach(WriteLoad::close);
             leader.signalConsul("CONT");
         }
         add(Figure.FREEZE_WRITE_GAP, longestGap(writes));
+    }
+
+    void mountDisks() {
+        for (LocalAgent.Spec server : stage.instances().firstServers()) {
+            disks.put(server, new StallingDisk(stage.cluster(), server));
+        }
+    }
+
+    void stallLeadersDisk() {
+        awaitSoundCluster();
+        StallingDisk disk =
+                Objects.requireNonNull(disks.get(stage.instances().leader().spec()));
+        List<WriteLoad> writes = startWrites();
+        try {
+            awaitSuccess(writes);
+            disk.stall();
+            stage.faults().letPass(STALL);
+            disk.resume();
+            awaitSoundCluster();
+        } finally {
+            writes.forEach(WriteLoad::close);
+        }
+        add(Figure.STALL_WRITE_GAP, longestGap(writes));
+    }
+
+    private void awaitSuccess(List<WriteLoad> writes) {
+        stage.until("a write through each client", () -> writes.stream().allMatch(WriteLoad::hasSucceeded));
     }
 
     void countLostWrites() {
@@ -174,6 +207,7 @@ final class ComparedRun implements AutoCloseable {
 
     @Override
     public void close() {
+        disks.values().forEach(StallingDisk::close);
         cluster.close();
     }
 }

@@ -22,6 +22,7 @@ enum Figure {
 
     FREEZE_WRITE_GAP(Event.FREEZE, "seconds without a write"),
 
+    STALL_WRITE_GAP(Event.STALL, "seconds without a write"),
     LOST_WRITES(Event.ALL, "lost writes"),
     FOREIGN_ANSWERS(Event.ALL, "answers with a foreign address");
 
@@ -30,6 +31,7 @@ enum Figure {
         SERVERS("the servers are deployed"),
         CLIENTS("the clients are deployed"),
         FREEZE("the leader freezes"),
+        STALL("the leader's disk stalls for a minute"),
         ALL("all events");
 
         private final String label;

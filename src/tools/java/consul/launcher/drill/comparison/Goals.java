@@ -14,6 +14,9 @@ record Goals(Results results) {
 
     private static final double LONGEST_GAP_SECONDS = 1;
 
+    /// The templates' `CONSUL_DISK_STALL_TIMEOUT`, and an election.
+    private static final double LONGEST_STALL_GAP_SECONDS = 30;
+
     /// A value of the launcher's, and the highest that is allowed.
     record Goal(String name, double value, double most) {}
 
@@ -56,6 +59,10 @@ record Goals(Results results) {
                 likeScriptsBest(Figure.SERVERS_WRITE_GAP),
                 inEachRun(Figure.SERVERS_WRITE_GAP, LONGEST_GAP_SECONDS),
                 inMedian(Figure.SERVERS_DURATION, SHARE_OF_LEAVING * ofLeaving));
+    }
+
+    Goal ofStalledDisk() {
+        return inMedian(Figure.STALL_WRITE_GAP, LONGEST_STALL_GAP_SECONDS);
     }
 
     private Goal likeScriptsBest(Figure figure) {

@@ -60,12 +60,16 @@ final class Results {
         var table = new StringBuilder(row("event", "figure", columns.stream().map(Contender::label)));
         table.append("|---".repeat(columns.size() + 2)).append("|\n");
         String previous = "";
-        for (Figure figure : Figure.values()) {
+        for (Figure figure : measured()) {
             String event = figure.event().equals(previous) ? "" : figure.event();
             table.append(row(event, figure.label(), columns.stream().map(column -> cell(column, figure))));
             previous = figure.event();
         }
         return table.toString();
+    }
+
+    private synchronized List<Figure> measured() {
+        return all.stream().map(Value::figure).distinct().sorted().toList();
     }
 
     private static String row(String event, String figure, Stream<String> cells) {

@@ -29,15 +29,30 @@ public final class ScriptComparison {
     }
 
     public void play() {
+        measure(STEPS);
+        judge(new Goals(results));
+    }
+
+    /// An event of its own, since it needs root.
+    public void playStalledDisk() {
+        measure(List.of(
+                ComparedRun::mountDisks,
+                ComparedRun::start,
+                ComparedRun::stallLeadersDisk,
+                ComparedRun::countLostWrites));
+        check(new Goals(results).ofStalledDisk());
+        Stage.require(results.highest(Contender.LAUNCHER, Figure.LOST_WRITES) == 0, "no write is lost");
+    }
+
+    private void measure(List<Consumer<ComparedRun>> steps) {
         stage.endWrites();
         for (int run = 1; run <= RUNS; run++) {
             stage.report().note("run " + run + " of " + RUNS);
-            playSideBySide(Contender.LAUNCHER, Contender.LEAVING_SCRIPT);
-            playSideBySide(Contender.TUNED_SCRIPT, Contender.DEFAULT_SCRIPT);
+            playSideBySide(Contender.LAUNCHER, Contender.LEAVING_SCRIPT, steps);
+            playSideBySide(Contender.TUNED_SCRIPT, Contender.DEFAULT_SCRIPT, steps);
         }
         stage.report()
                 .note("medians and ranges, with " + stage.cluster().consul().version() + ":\n\n" + results.table());
-        judge(new Goals(results));
     }
 
     private void judge(Goals goals) {
@@ -57,11 +72,11 @@ public final class ScriptComparison {
         }
     }
 
-    private void playSideBySide(Contender one, Contender other) {
+    private void playSideBySide(Contender one, Contender other, List<Consumer<ComparedRun>> steps) {
         try (var first = new ComparedRun(one, stage.addNeighbour(), results);
                 var second = new ComparedRun(other, stage.addNeighbour(), results);
                 var thread = Executors.newSingleThreadExecutor()) {
-            for (Consumer<ComparedRun> step : STEPS) {
+            for (Consumer<ComparedRun> step : steps) {
                 CompletableFuture<Void> ofSecond = CompletableFuture.runAsync(() -> step.accept(second), thread);
                 step.accept(first);
                 ofSecond.join();

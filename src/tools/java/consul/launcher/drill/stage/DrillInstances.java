@@ -99,6 +99,13 @@ public final class DrillInstances {
         return agent;
     }
 
+    /// The instances that form the cluster, even before they are launched.
+    public List<LocalAgent.Spec> firstServers() {
+        return IntStream.range(FIRST, FIRST + scenario.servers())
+                .mapToObj(this::serverSpec)
+                .toList();
+    }
+
     private LocalAgent.Spec serverSpec(int number) {
         return LocalAgent.Spec.server("i-0dd000000000000" + number, address(number))
                 .on(run.stackOfServer(number));

@@ -91,6 +91,7 @@ public enum Scenario {
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
     HISTORY("under ECS a seed mixes the faults: one cluster is left, clients answer right, and no loss is unstated"),
     FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
+    DISK_VERSUS_SCRIPT("the leader's disk stalls for a minute, with the launcher and with the script; needs root"),
     FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
     FAILOVER_2("the same with raft_multiplier 2, the templates': the median loss is at most 5 s"),
     FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
@@ -165,6 +166,7 @@ public enum Scenario {
     public boolean measuresWrites() {
         return isReplacement()
                 || this == ECS_DEPLOYMENT
+                || this == DISK_VERSUS_SCRIPT
                 || this == ALARMS_DEPLOYMENT
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
@@ -178,6 +180,7 @@ public enum Scenario {
                         SECONDARY,
                         FIRST_LEADER,
                         ECS_VERSUS_SCRIPT,
+                        DISK_VERSUS_SCRIPT,
                         ECS_CLIENTS,
                         ECS_STANDBY,
                         ECS_STANDBY_BAD,

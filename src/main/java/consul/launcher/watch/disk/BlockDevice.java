@@ -1,0 +1,48 @@
+package consul.launcher.watch.disk;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The device that holds a directory, in the kernel's statistics. Reading those touches no disk.
+/// <https://docs.kernel.org/admin-guide/iostats.html>
+///
+/// @param number its `dev_t`; 0 if that isn't known
+record BlockDevice(Path diskstats, long number) {
+
+    /// The fields of a line between the device's numbers and its written sectors.
+    private static final int FIELDS_BETWEEN = 7;
+
+    static BlockDevice of(Path directory, Path proc) {
+        Path diskstats = proc.resolve("diskstats");
+        try {
+            return new BlockDevice(diskstats, (Long) Files.getAttribute(directory, "unix:dev"));
+        } catch (IOException e) {
+            return new BlockDevice(diskstats, 0);
+        }
+    }
+
+    /// The sectors of all completed writes. Always 0 for a file system without a device of its own, such as overlayfs.
+    long writtenSectors() {
+        Pattern line =
+                Pattern.compile("(?m)^ *" + major() + " +" + minor() + "(?: \\S+){" + FIELDS_BETWEEN + "} (\\d+)");
+        try {
+            Matcher found = line.matcher(Files.readString(diskstats, StandardCharsets.ISO_8859_1));
+            return found.find() ? Long.parseUnsignedLong(found.group(1)) : 0;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    /// Linux keeps the major number in bits 8 to 19, and the minor number around it.
+    private long major() {
+        return (number >> 8) & 0xfff;
+    }
+
+    private long minor() {
+        return (number & 0xff) | ((number >> 12) & 0xfff00);
+    }
+}
