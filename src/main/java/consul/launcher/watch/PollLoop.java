@@ -14,6 +14,7 @@ import consul.launcher.watch.client.ClientPoll;
 import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.context.WatchedAgent;
+import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.DeferredBootstrap;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.health.AgentCondition;
@@ -121,7 +122,7 @@ final class PollLoop {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
         agent.reporting().statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
-        agent.controls().diskWatch().ifPresent(watch -> attempt(() -> threads.start("disk", watch::run)));
+        agent.controls().diskWatch().ifPresent(watch -> attempt(() -> start(watch, threads)));
         if (agent.serverStart().defersBootstrap()) {
             awaitOpenApi(sleeper);
         }
@@ -129,6 +130,10 @@ final class PollLoop {
             poll();
             sleeper.sleep(interval());
         }
+    }
+
+    private void start(DiskWatch watch, Threads threads) {
+        threads.start("disk", () -> watch.run(this::isReady));
     }
 
     /// Shortens the bootstrap of a new cluster. The bootstrap waits for the servers' operators, and an operator starts

@@ -19,7 +19,9 @@ record DiskStallPolicy(Optional<Duration> timeout) {
     ///
     /// @param voters including this server
     /// @param otherRunningVoters how many of them would be left without this server
-    record Position(boolean leads, int voters, int otherRunningVoters) {}
+    record Position(boolean leads, int voters, int otherRunningVoters) {
+        static final Position WITHOUT_LEADER = new Position(false, 0, 0);
+    }
 
     enum Ruling {
         TOO_EARLY,

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 /// Warns when a supervised server's disk stalls, and kills its Consul if the [DiskStallPolicy] says so.
 ///
@@ -58,6 +59,7 @@ public final class DiskWatch {
     /// `Instant.MAX` if nothing is left to decide in the current stall.
     private Instant nextJudgement = Instant.MIN;
 
+    private boolean hasRehearsed;
     private volatile Instant lastStalled = Instant.MIN;
 
     /// @param timeout `CONSUL_DISK_STALL_TIMEOUT`
@@ -72,11 +74,14 @@ public final class DiskWatch {
     }
 
     /// Watches for as long as the launcher runs, since a stop can hang on the disk too.
-    public void run() {
+    public void run(BooleanSupplier isReady) {
         Log failures = log.withoutRepetitions();
         try {
             while (true) {
                 failures.guard("watching the disk", this::poll);
+                if (!hasRehearsed && isReady.getAsBoolean()) {
+                    failures.guard("watching the disk", this::rehearse);
+                }
                 Thread.sleep(timer.hasWaits() ? SHORT_INTERVAL : IDLE_INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -87,6 +92,22 @@ public final class DiskWatch {
     /// May be called from any thread.
     public boolean hasStalledSince(Instant time) {
         return lastStalled.isAfter(time);
+    }
+
+    /// Runs the code for a stall once, without effect. The JVM reads a class at its first use, and the programs may lie
+    /// on the disk that stalls.
+    void rehearse() {
+        hasRehearsed = true;
+        var trial = new StallTimer();
+        for (int sample = 0; sample < 2; sample++) {
+            var _ = trial.sample(Set.of(new DiskWait(proc, "")), /* written= */ 0, clock.instant());
+        }
+        var _ = device.writtenSectors();
+        if (policy.timeout().isPresent() || probe.hasHook()) {
+            Position position = probe.position().toOptional().orElse(Position.WITHOUT_LEADER);
+            boolean isHeldByHook = probe.isHeldByHook();
+            follow(policy.decide(Duration.ZERO, isHeldByHook, position, probe.writesHang()), isHeldByHook);
+        }
     }
 
     void poll() {
@@ -148,6 +169,10 @@ public final class DiskWatch {
             boolean writesHang = probe.writesHang();
             ruling = policy.decide(measure(), isHeldByHook, position, writesHang);
         }
+        follow(ruling, isHeldByHook);
+    }
+
+    private void follow(Ruling ruling, boolean isHeldByHook) {
         switch (ruling) {
             case TOO_EARLY, WRITES_WORK -> {}
             // A server can't be elected before it has stored its vote.
@@ -163,7 +188,7 @@ public final class DiskWatch {
         nextJudgement = Instant.MAX;
         if (consul.killAndRestart()) {
             warnOnce("this leader's writes hang on its disk: Consul is killed, so that the other servers elect ("
-                    + cause + ")." + " It starts again when the disk answers");
+                    + cause + "). It starts again when the disk answers");
         } else {
             warnOnce("this leader's writes hang on its disk, but the launcher lacks the capability KILL to end Consul");
         }

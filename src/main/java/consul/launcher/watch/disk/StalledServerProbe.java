@@ -43,6 +43,10 @@ final class StalledServerProbe {
         }
     }
 
+    boolean hasHook() {
+        return notices.isPresent();
+    }
+
     boolean isHeldByHook() {
         return notices.isPresent()
                 && notices.get().check() instanceof TerminationNotices.Notice notice
@@ -56,7 +60,7 @@ final class StalledServerProbe {
     private ApiAnswer<Position> positionUnder(String leader) {
         if (leader.isEmpty()) {
             // Consul may hold a request with a token then, and log an error.
-            return new ApiAnswer.Ok<>(new Position(false, 0, 0));
+            return new ApiAnswer.Ok<>(Position.WITHOUT_LEADER);
         }
         return ask(agent::ownRaftServers).map(servers -> positionAmong(servers, leader));
     }

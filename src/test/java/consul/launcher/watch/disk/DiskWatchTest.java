@@ -77,6 +77,7 @@ final class DiskWatchTest {
     @Test
     void onlyWarnsWithoutATimeoutAndSaysWhenItIsOver() {
         watch = start(Optional.empty());
+        watch.rehearse();
         pollFor(120);
         setThread("S", 2);
         pollFor(5);
@@ -84,6 +85,14 @@ final class DiskWatchTest {
         awaitLog("Consul no longer waits");
         assertEquals(1, log.count(WARNING));
         assertEquals(List.of(), agent.asked);
+    }
+
+    @Test
+    void killsNothingInItsRehearsalEvenIfWritesHang() {
+        watch.rehearse();
+
+        assertEquals(1, agent.asked("/v1/catalog"));
+        assertEquals(List.of(), consul.actions);
     }
 
     @Test
