@@ -247,7 +247,7 @@ public final class Variables {
                     Part.AGENT)
             .meaning(
                     "servers only: after this time [a leader whose disk stalls](availability.md#a-leader-whose-disk-stalls)"
-                            + " is killed; if unset, the launcher only warns")
+                            + " is killed; if unset, only during a termination hook")
             .remedy("set it to a time of at least 15s, for example 20s")
             .ifWrong("the launcher only warns of a stalled disk")
             .onlyFor(Variable.Users.SERVERS)

@@ -95,7 +95,7 @@ public final class DiskWatch {
     }
 
     /// Runs the code for a stall once, without effect. The JVM reads a class at its first use, and the programs may lie
-    /// on the disk that stalls.
+    /// on the disk that stalls. The probe also learns this server's raft address by it.
     void rehearse() {
         hasRehearsed = true;
         var trial = new StallTimer();
@@ -188,7 +188,7 @@ public final class DiskWatch {
         nextJudgement = Instant.MAX;
         if (consul.killAndRestart()) {
             warnOnce("this leader's writes hang on its disk: Consul is killed, so that the other servers elect ("
-                    + cause + "). It starts again when the disk answers");
+                    + cause + "). It starts again when the disk answers, unless it is being stopped");
         } else {
             warnOnce("this leader's writes hang on its disk, but the launcher lacks the capability KILL to end Consul");
         }

@@ -29,6 +29,9 @@ final class StalledServerProbe {
     /// Empty until Consul has written it.
     private String nodeId = "";
 
+    /// As in the last raft configuration that was read; empty before.
+    private String ownAddress = "";
+
     /// @param notices empty unless the launcher answers a termination hook
     StalledServerProbe(ConsulClient agent, ExpectedNode node, Optional<TerminationNotices> notices) {
         this.agent = agent;
@@ -62,15 +65,31 @@ final class StalledServerProbe {
             // Consul may hold a request with a token then, and log an error.
             return new ApiAnswer.Ok<>(Position.WITHOUT_LEADER);
         }
-        return ask(agent::ownRaftServers).map(servers -> positionAmong(servers, leader));
+        ApiAnswer<List<RaftServer>> configuration = ask(agent::ownRaftServers);
+        if (configuration.isLate() && !ownAddress.isEmpty()) {
+            return ask(agent::peers).map(peers -> positionWithoutGossip(peers, leader));
+        }
+        return configuration.map(servers -> positionAmong(servers, leader));
+    }
+
+    /// Gossip logs while it holds the lock of its members, so with a blocked log the raft configuration can't be read.
+    /// The peers can, but they include any server that is about to get its vote.
+    private Position positionWithoutGossip(List<String> peers, String leader) {
+        long running = peers.stream()
+                .filter(peer -> !peer.equals(ownAddress) && listens(peer))
+                .count();
+        return new Position(leader.equals(ownAddress), peers.size(), (int) running);
     }
 
     private Position positionAmong(List<RaftServer> servers, String leader) {
         List<RaftServer> voters = servers.stream().filter(RaftServer::voter).toList();
         List<RaftServer> others = voters.stream().filter(voter -> !isOwn(voter)).toList();
-        boolean leads = voters.stream()
-                .anyMatch(voter -> isOwn(voter) && voter.address().equals(leader));
-        return new Position(leads, voters.size(), countRunning(others));
+        ownAddress = servers.stream()
+                .filter(this::isOwn)
+                .map(RaftServer::address)
+                .findFirst()
+                .orElse("");
+        return new Position(leader.equals(ownAddress), voters.size(), countRunning(others));
     }
 
     private boolean isOwn(RaftServer server) {
@@ -81,7 +100,7 @@ final class StalledServerProbe {
     private int countRunning(List<RaftServer> voters) {
         List<Member> members = ask(agent::servers).toOptional().orElse(List.of());
         return (int) voters.stream()
-                .filter(voter -> !isGone(voter, members) && listens(voter))
+                .filter(voter -> !isGone(voter, members) && listens(voter.address()))
                 .count();
     }
 
@@ -93,8 +112,8 @@ final class StalledServerProbe {
         return !listed.isEmpty() && listed.stream().noneMatch(Member::isLiveServer);
     }
 
-    private static boolean listens(RaftServer voter) {
-        URI address = URI.create("tcp://" + voter.address());
+    private static boolean listens(String raftAddress) {
+        URI address = URI.create("tcp://" + raftAddress);
         return TcpProbe.connects(new InetSocketAddress(address.getHost(), address.getPort()), PATIENCE);
     }
 

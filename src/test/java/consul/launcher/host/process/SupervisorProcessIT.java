@@ -157,7 +157,7 @@ final class SupervisorProcessIT {
         assertEquals("TERM", second.awaitSignals(3).getLast());
         assertEquals(1, decisions.get());
         control.get().killAndRestart();
-        assertEquals(137, code(end), "a stopping child isn't restarted");
+        assertEquals(1, code(end), "a stopping child isn't restarted");
         assertEquals("", log.toString());
     }
 

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.contract.NeedsRoot;
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.WithStallingServers;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +33,7 @@ final class StalledDiskConsulIT extends WithStallingServers {
         form();
         awaitWrite("before");
         String reader = blockLog(leader);
+        blockGossip();
 
         diskOf(leader).stall();
         awaitWrite("during");
@@ -61,6 +64,27 @@ final class StalledDiskConsulIT extends WithStallingServers {
         assertTrue(cluster.ec2().groupWaitsFor(instance));
         diskOf(leader).resume();
         leader.awaitLog("completed: this server has left the cluster");
+    }
+
+    /// The leader logs a new member while it holds the lock of its members.
+    private void blockGossip() {
+        String address = Subnet.reserve().address(21);
+        Command client = cluster.consul()
+                .command(
+                        List.of(
+                                "agent",
+                                "-bind=" + address,
+                                "-client=" + address,
+                                "-data-dir=" + cluster.share("client")),
+                        List.of(
+                                "-encrypt=" + variables.get("CONSUL_ENCRYPT"),
+                                "-retry-join=" + leader.spec().address()));
+        try (Running joining = client.start()) {
+            LocalCluster.until(
+                    joining::toString,
+                    () -> leader.get("/v1/operator/raft/configuration?stale", 200, 3000)
+                            .isEmpty());
+        }
     }
 
     private void formWithTerminationHook() {
