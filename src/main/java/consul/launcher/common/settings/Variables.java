@@ -249,7 +249,7 @@ public final class Variables {
                     "servers only: after this time [a leader whose disk stalls](availability.md#a-leader-whose-disk-stalls)"
                             + " is killed; if unset, only during a termination hook")
             .remedy("set it to a time of at least 15s, for example 20s")
-            .ifWrong("the launcher only warns of a stalled disk")
+            .ifWrong("the launcher only warns of a stalled disk, except during a termination hook")
             .onlyFor(Variable.Users.SERVERS)
             .addTo(ALL);
 

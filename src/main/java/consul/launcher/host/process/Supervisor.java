@@ -287,9 +287,9 @@ public final class Supervisor implements AgentControl {
         events.cancelTimer();
         if (phase == Phase.PAUSING) {
             enterPause();
-        } else if (phase == Phase.CUT_SHORT || (wasKilledToRestart && !stopSignal.isEmpty())) {
+        } else if (phase == Phase.CUT_SHORT || (wasKilledToRestart && !stopSignal.isEmpty() && !killed)) {
             end(STOPPED_WITHOUT_LEAVING);
-        } else if (wasKilledToRestart && phase != Phase.LEAVING) {
+        } else if (wasKilledToRestart && stopSignal.isEmpty() && phase != Phase.LEAVING) {
             startChild(prepareRestart());
         } else if (phase == Phase.RUNNING && listener.restartsAfter(code)) {
             startChild(prepareRestart());

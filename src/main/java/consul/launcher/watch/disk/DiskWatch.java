@@ -36,6 +36,8 @@ public final class DiskWatch {
     /// The time until a leader that was spared is judged again.
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
+
     /// The server that is watched.
     ///
     /// @param notices for this watch alone; empty unless the launcher answers a termination hook
@@ -60,6 +62,7 @@ public final class DiskWatch {
     private Instant nextJudgement = Instant.MIN;
 
     private boolean hasRehearsed;
+    private Instant nextRefresh = Instant.MIN;
     private volatile Instant lastStalled = Instant.MIN;
 
     /// @param timeout `CONSUL_DISK_STALL_TIMEOUT`
@@ -79,8 +82,8 @@ public final class DiskWatch {
         try {
             while (true) {
                 failures.guard("watching the disk", this::poll);
-                if (!hasRehearsed && isReady.getAsBoolean()) {
-                    failures.guard("watching the disk", this::rehearse);
+                if (isReady.getAsBoolean()) {
+                    failures.guard("watching the disk", this::prepare);
                 }
                 Thread.sleep(timer.hasWaits() ? SHORT_INTERVAL : IDLE_INTERVAL);
             }
@@ -94,16 +97,37 @@ public final class DiskWatch {
         return lastStalled.isAfter(time);
     }
 
+    /// Gathers what may be out of reach in a stall.
+    void prepare() {
+        if (!hasRehearsed) {
+            rehearse();
+        }
+        if (mayKill() && !timer.hasWaits() && clock.instant().isAfter(nextRefresh)) {
+            nextRefresh = after(probe.readConfiguration(), REFRESH_INTERVAL);
+        }
+    }
+
+    private boolean mayKill() {
+        return policy.timeout().isPresent() || probe.hasHook();
+    }
+
+    /// The time of the next request. There is none after a denial, since Consul logs each.
+    private Instant after(ApiAnswer<?> answer, Duration interval) {
+        return answer instanceof ApiAnswer.Denied
+                ? Instant.MAX
+                : clock.instant().plus(interval);
+    }
+
     /// Runs the code for a stall once, without effect. The JVM reads a class at its first use, and the programs may lie
-    /// on the disk that stalls. The probe also learns this server's raft address by it.
-    void rehearse() {
+    /// on the disk that stalls.
+    private void rehearse() {
         hasRehearsed = true;
         var trial = new StallTimer();
         for (int sample = 0; sample < 2; sample++) {
             var _ = trial.sample(Set.of(new DiskWait(proc, "")), /* written= */ 0, clock.instant());
         }
         var _ = device.writtenSectors();
-        if (policy.timeout().isPresent() || probe.hasHook()) {
+        if (mayKill()) {
             Position position = probe.position().toOptional().orElse(Position.WITHOUT_LEADER);
             boolean isHeldByHook = probe.isHeldByHook();
             follow(policy.decide(Duration.ZERO, isHeldByHook, position, probe.writesHang()), isHeldByHook);
@@ -154,10 +178,7 @@ public final class DiskWatch {
 
     private void judge(Duration afterCheck, boolean isHeldByHook) {
         ApiAnswer<Position> answer = probe.position();
-        // Consul logs each request that it denies.
-        nextJudgement = answer instanceof ApiAnswer.Denied
-                ? Instant.MAX
-                : clock.instant().plus(RETRY_INTERVAL);
+        nextJudgement = after(answer, RETRY_INTERVAL);
         if (!(answer instanceof ApiAnswer.Ok(Position position))) {
             warnOnce("Consul waits for its disk, but isn't killed, since it is unknown whether it leads: "
                     + answer.describe());

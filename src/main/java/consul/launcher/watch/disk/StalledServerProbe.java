@@ -29,8 +29,7 @@ final class StalledServerProbe {
     /// Empty until Consul has written it.
     private String nodeId = "";
 
-    /// As in the last raft configuration that was read; empty before.
-    private String ownAddress = "";
+    private List<RaftServer> lastConfiguration = List.of();
 
     /// @param notices empty unless the launcher answers a termination hook
     StalledServerProbe(ConsulClient agent, ExpectedNode node, Optional<TerminationNotices> notices) {
@@ -65,31 +64,32 @@ final class StalledServerProbe {
             // Consul may hold a request with a token then, and log an error.
             return new ApiAnswer.Ok<>(Position.WITHOUT_LEADER);
         }
-        ApiAnswer<List<RaftServer>> configuration = ask(agent::ownRaftServers);
-        if (configuration.isLate() && !ownAddress.isEmpty()) {
-            return ask(agent::peers).map(peers -> positionWithoutGossip(peers, leader));
+        ApiAnswer<List<RaftServer>> configuration = readConfiguration();
+        // Gossip logs while it holds the lock of its members. So a blocked log can hold up that request.
+        if (configuration.isLate() && hasSamePeers()) {
+            configuration = new ApiAnswer.Ok<>(lastConfiguration);
         }
         return configuration.map(servers -> positionAmong(servers, leader));
     }
 
-    /// Gossip logs while it holds the lock of its members, so with a blocked log the raft configuration can't be read.
-    /// The peers can, but they include any server that is about to get its vote.
-    private Position positionWithoutGossip(List<String> peers, String leader) {
-        long running = peers.stream()
-                .filter(peer -> !peer.equals(ownAddress) && listens(peer))
-                .count();
-        return new Position(leader.equals(ownAddress), peers.size(), (int) running);
+    /// Reads this server's raft configuration, and keeps it for a time when it can't be read.
+    ApiAnswer<List<RaftServer>> readConfiguration() {
+        ApiAnswer<List<RaftServer>> answer = ask(agent::ownRaftServers);
+        lastConfiguration = answer.toOptional().orElse(lastConfiguration);
+        return answer;
+    }
+
+    private boolean hasSamePeers() {
+        List<String> known = lastConfiguration.stream().map(RaftServer::address).toList();
+        return ask(agent::peers) instanceof ApiAnswer.Ok(List<String> peers) && peers.equals(known);
     }
 
     private Position positionAmong(List<RaftServer> servers, String leader) {
         List<RaftServer> voters = servers.stream().filter(RaftServer::voter).toList();
         List<RaftServer> others = voters.stream().filter(voter -> !isOwn(voter)).toList();
-        ownAddress = servers.stream()
-                .filter(this::isOwn)
-                .map(RaftServer::address)
-                .findFirst()
-                .orElse("");
-        return new Position(leader.equals(ownAddress), voters.size(), countRunning(others));
+        boolean leads = voters.stream()
+                .anyMatch(voter -> isOwn(voter) && voter.address().equals(leader));
+        return new Position(leads, voters.size(), countRunning(others));
     }
 
     private boolean isOwn(RaftServer server) {

@@ -77,7 +77,7 @@ final class DiskWatchTest {
     @Test
     void onlyWarnsWithoutATimeoutAndSaysWhenItIsOver() {
         watch = start(Optional.empty());
-        watch.rehearse();
+        watch.prepare();
         pollFor(120);
         setThread("S", 2);
         pollFor(5);
@@ -89,7 +89,7 @@ final class DiskWatchTest {
 
     @Test
     void killsNothingInItsRehearsalEvenIfWritesHang() {
-        watch.rehearse();
+        watch.prepare();
 
         assertEquals(1, agent.asked("/v1/catalog"));
         assertEquals(List.of(), consul.actions);
