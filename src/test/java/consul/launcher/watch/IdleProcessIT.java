@@ -23,7 +23,7 @@ import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What an idle launcher beside a healthy agent has loaded and runs, counted: what makes it larger or wakes it up
 /// more often shows here first.
@@ -51,26 +51,21 @@ final class IdleProcessIT {
 
     /// `java` is the first thread and the one of `main`; the reapers wait for Consul and its watchdog.
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "agent -node=n -advertise=127.0.0.1",
-                "agent -server -bootstrap-expect=1 -node=n -advertise=127.0.0.1"
-            })
-    void runsOneThreadForItsHealthAndOneForAllOtherWatches(String command) throws IOException {
+    @CsvSource({
+        "agent -node=n -advertise=127.0.0.1, health watch",
+        "agent -server -bootstrap-expect=1 -node=n -advertise=127.0.0.1, disk health watch"
+    })
+    void runsOneThreadEachForItsHealthAServersDiskAndAllOtherWatches(String command, String watches)
+            throws IOException {
+        Stream<String> others = Stream.of("child-exit", "java", "java", "process reaper", "process reaper");
+        List<String> expected =
+                Stream.concat(others, Stream.of(watches.split(" "))).sorted().toList();
         besideAnIdle(
                 command,
                 home.resolve("classes.log"),
                 pid -> Eventually.until(
                         () -> "only these threads, not " + threads(pid),
-                        () -> threads(pid)
-                                .equals(List.of(
-                                        "child-exit",
-                                        "health",
-                                        "java",
-                                        "java",
-                                        "process reaper",
-                                        "process reaper",
-                                        "watch"))));
+                        () -> threads(pid).equals(expected)));
     }
 
     /// Without hooks configured, a server's launcher asks no AWS API and needs no permission for one.

@@ -85,6 +85,7 @@ public final class DiskWatch {
                 if (isReady.getAsBoolean()) {
                     failures.guard("watching the disk", this::prepare);
                 }
+                // The kernel has no event for a thread's wait, so it is sampled.
                 Thread.sleep(timer.hasWaits() ? SHORT_INTERVAL : IDLE_INTERVAL);
             }
         } catch (InterruptedException e) {
