@@ -8,29 +8,32 @@ import consul.launcher.operator.snapshot.UnwrittenSnapshot;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The copy of the present state by which a `snapshot restore` can be undone.
 ///
-/// The leader keeps that snapshot on its disk, whole or in part, and the restore needs room there too. Any server's
-/// disk stands in for the leader's, since all hold the same state.
+/// The leader keeps that snapshot on its disk, whole or in part, and the restore needs room there too. Only the local
+/// server's disk can be seen, so it stands in for the leader's.
 record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient agent) {
+
+    /// How long Consul may wait for its disk before the raft files are left unread.
+    private static final Duration DISK_PATIENCE = Duration.ofSeconds(3);
 
     /// What the user should know before confirming.
     String announcement() {
-        if (room().isOfServer()) {
+        if (serverRoom().isPresent()) {
             return "The present state is saved first.\n";
         }
-        return "The present state is saved first. Only on a server can this command see whether that fits: if the"
+        return "The present state is saved first. This command can't see whether that fits from here: if the"
                 + " servers' disks are nearly full, run it on the leader.\n";
     }
 
     /// @param restoredBytes the size of the state that is to be restored
     StoredSnapshot save(long restoredBytes) throws SnapshotException {
-        SnapshotRoom room = room();
-        Optional<String> lack = room.isOfServer() ? room.lackInDataBeside(restoredBytes) : Optional.empty();
+        Optional<String> lack = serverRoom().flatMap(room -> room.lackInDataBeside(restoredBytes));
         if (lack.isPresent()) {
-            throw new SnapshotException("it could leave the restore no room, since " + lack.get());
+            throw new SnapshotException("it may not fit, since " + lack.get());
         }
         ProgressLine progress = new ProgressLine(context);
         try {
@@ -47,7 +50,12 @@ record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient age
                 + "; the unfinished snapshot may keep the leader's disk full: see " + Docs.runbook("disk"));
     }
 
-    private SnapshotRoom room() {
-        return SnapshotRoom.measure(AgentLocator.dataDirectory(context));
+    /// Empty if no server's data is here, or if its disk stalls.
+    private Optional<SnapshotRoom> serverRoom() {
+        if (AgentLocator.waitsForDisk(context, DISK_PATIENCE)) {
+            return Optional.empty();
+        }
+        return Optional.of(SnapshotRoom.measure(AgentLocator.dataDirectory(context)))
+                .filter(SnapshotRoom::isOfServer);
     }
 }

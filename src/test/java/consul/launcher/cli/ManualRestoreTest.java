@@ -68,6 +68,18 @@ final class ManualRestoreTest {
     }
 
     @Test
+    void leavesTheRaftFilesAloneWhileConsulWaitsForItsDisk() throws IOException {
+        Files.createDirectories(home.resolve("data/raft"));
+        Path thread = Files.createDirectories(home.resolve("proc/7/task/8"));
+        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0-data-dir=" + home.resolve("data") + "\0");
+        Files.writeString(thread.resolve("status"), "State:\tD (disk sleep)\nvoluntary_ctxt_switches:\t7\n");
+
+        line.run(home, "no\n", "snapshot", "restore");
+
+        line.out.assertHas("see whether that fits");
+    }
+
+    @Test
     void keepsOnlyWhatItSendsWhileItSavesThePresentState() {
         List<Integer> files = new CopyOnWriteArrayList<>();
         agent.onAsked = question -> {

@@ -24,7 +24,7 @@ public record SnapshotRoom(Path raft, long lastSnapshotBytes, long logBytes) {
         return new SnapshotRoom(raft, finished, new RaftStores(data).logBytes());
     }
 
-    /// False for the data directory of a client, or of no agent.
+    /// Whether a server has used the data directory.
     public boolean isOfServer() {
         return Files.isDirectory(raft);
     }
@@ -37,17 +37,21 @@ public record SnapshotRoom(Path raft, long lastSnapshotBytes, long logBytes) {
     /// Why the snapshot may not fit; empty if it does. Twice its size must be free, since the copy is often on the
     /// same disk.
     public Optional<String> lackInData() {
-        return lackInDataBeside(0);
+        return lackFor("a snapshot needs", mostBytes());
     }
 
-    /// As above, if that many bytes must stay free for something else.
-    public Optional<String> lackInDataBeside(long reserved) {
-        long needed = 2 * mostBytes() + reserved;
+    /// As above, if a state of that size is restored next. Consul unpacks it in its `TMPDIR`, so it counts twice too.
+    public Optional<String> lackInDataBeside(long restoredBytes) {
+        return lackFor("a snapshot and the restore need", mostBytes() + restoredBytes);
+    }
+
+    private Optional<String> lackFor(String whoNeeds, long stateBytes) {
+        long needed = 2 * stateBytes;
         long free = raft.toFile().getUsableSpace();
         if (free >= needed) {
             return Optional.empty();
         }
-        return Optional.of("a snapshot needs up to " + Math.ceilDiv(needed, MIB) + " MiB in " + raft + ", free are "
+        return Optional.of(whoNeeds + " up to " + Math.ceilDiv(needed, MIB) + " MiB in " + raft + ", free are "
                 + free / MIB + " MiB");
     }
 }

@@ -53,4 +53,11 @@ final class SnapshotRoomTest {
 
         assertTrue(room.lackInData().orElseThrow().contains(" MiB in " + data));
     }
+
+    @Test
+    void findsNoRoomBesideARestoredStateThatFitsTheDiskOnlyOnce() {
+        var room = new SnapshotRoom(data, 0, 0);
+
+        assertTrue(room.lackInDataBeside(data.toFile().getUsableSpace() * 3 / 4).isPresent());
+    }
 }
