@@ -49,7 +49,7 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
                 copy.delete();
             }
             if (confirmation == Confirmation.ASK) {
-                var undo = new UndoCopy(context, access, agent);
+                UndoCopy undo = UndoCopy.of(context, access, agent);
                 context.print(undo.announcement());
                 confirm("Type the datacenter's name to go on: ", datacenter);
                 // After the question, so that the copy has what was written while it was open.

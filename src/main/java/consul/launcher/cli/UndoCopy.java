@@ -10,28 +10,39 @@ import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The copy of the present state by which a `snapshot restore` can be undone.
 ///
 /// The leader keeps that snapshot on its disk, whole or in part, and the restore needs room there too. Only the local
 /// server's disk can be seen, so it stands in for the leader's.
-record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient agent) {
+///
+/// @param room null if no server's data is here, or if its disk stalls
+record UndoCopy(
+        LauncherContext context,
+        SnapshotAccess access,
+        ConsulClient agent,
+        @Nullable SnapshotRoom room) {
 
     /// How long Consul may wait for its disk before the raft files are left unread.
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(3);
 
+    static UndoCopy of(LauncherContext context, SnapshotAccess access, ConsulClient agent) {
+        return new UndoCopy(context, access, agent, serverRoom(context).orElse(null));
+    }
+
     /// What the user should know before confirming.
     String announcement() {
-        if (serverRoom().isPresent()) {
+        if (room != null) {
             return "The present state is saved first.\n";
         }
-        return "The present state is saved first. This command can't see whether that fits from here: if the"
-                + " servers' disks are nearly full, run it on the leader.\n";
+        return "The present state is saved first. Only on a server whose disk answers can this command see whether"
+                + " that fits: if the servers' disks are nearly full, run it on the leader.\n";
     }
 
     /// @param restoredBytes the size of the state that is to be restored
     StoredSnapshot save(long restoredBytes) throws SnapshotException {
-        Optional<String> lack = serverRoom().flatMap(room -> room.lackInDataBeside(restoredBytes));
+        Optional<String> lack = room == null ? Optional.empty() : room.lackInDataBeside(restoredBytes);
         if (lack.isPresent()) {
             throw new SnapshotException("it may not fit, since " + lack.get());
         }
@@ -50,8 +61,7 @@ record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient age
                 + "; the unfinished snapshot may keep the leader's disk full: see " + Docs.runbook("disk"));
     }
 
-    /// Empty if no server's data is here, or if its disk stalls.
-    private Optional<SnapshotRoom> serverRoom() {
+    private static Optional<SnapshotRoom> serverRoom(LauncherContext context) {
         if (AgentLocator.waitsForDisk(context, DISK_PATIENCE)) {
             return Optional.empty();
         }
