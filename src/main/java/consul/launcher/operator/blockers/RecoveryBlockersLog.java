@@ -5,6 +5,7 @@ import static consul.launcher.common.protocol.Prerequisite.SERVERS_ANSWER;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.variable.Problem;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,10 @@ public final class RecoveryBlockersLog {
 
     /// Gossip shows a server as alive for up to half a minute after it has died, so a few missed answers are no fault.
     private static final int SILENT_ROUNDS = 3;
+
+    /// The time after a change of the servers or the leader in which no silent server is logged. Each such change
+    /// starts a round at once, so a server that restarts in a deployment can miss several within seconds.
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
     private final Log log;
 
@@ -64,16 +69,18 @@ public final class RecoveryBlockersLog {
         return fault.isEmpty() ? SERVERS_ANSWER.holds("nothing would block it") : SERVERS_ANSWER.fails(fault);
     }
 
-    public void update(RecoveryBlockers gaps) {
+    /// @param sinceChange the time from the last change of the servers or the leader to this round
+    public void update(RecoveryBlockers gaps, Duration sinceChange) {
         silences.keySet().retainAll(gaps.silent());
         if (gaps.equals(RecoveryBlockers.NONE)) {
             logFixed();
             return;
         }
+        boolean hasSettled = sinceChange.compareTo(SETTLING_TIME) >= 0;
         Set<String> silent = new HashSet<>();
         for (String name : gaps.silent()) {
             int rounds = silences.merge(name, 1, Integer::sum);
-            if (rounds >= SILENT_ROUNDS) {
+            if (hasSettled && rounds >= SILENT_ROUNDS) {
                 silent.add(name);
             }
         }

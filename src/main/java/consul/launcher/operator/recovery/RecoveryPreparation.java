@@ -58,6 +58,7 @@ record RecoveryPreparation(
             learnInstances(own, List.of());
             return own.refusals().isEmpty() ? new Next.Retry() : new Next.After(DENIED_PAUSE);
         }
+        Duration sinceChange = Duration.between(changedAt, context.now());
         ServerSurvey survey = ServerSurvey.take(context.agents(), self, own.servers());
         learnInstances(own, survey.answers());
         verifier.verifyInterruptedPlan(self);
@@ -65,7 +66,7 @@ record RecoveryPreparation(
         // Without a tag there is no recovery, whatever the servers report.
         boolean hasTag = context.settings().tag().isPresent();
         RecoveryBlockers gaps = hasTag ? survey.gaps(evidence.ledger.get()) : RecoveryBlockers.NONE;
-        blockersLog.update(gaps);
+        blockersLog.update(gaps, sinceChange);
 
         if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
             new BlockingInstances(evidence.gather().ec2().tagged()).stopped().ifPresent(blockersLog::warnOfInstances);

@@ -202,6 +202,33 @@ final class NodeNamesTest {
     }
 
     @Test
+    void namesNoServerThatIsSilentOnlyDuringTheElectionsOfADeployment() {
+        it.calm(launcher);
+        it.reports.remove("c");
+        for (String leader : List.of("a", "b", "a", "b")) {
+            it.leader("");
+            it.poll(launcher, 1);
+            it.leader(address(leader));
+            it.poll(launcher, 5);
+        }
+        it.raft("c", 100);
+        it.poll(launcher, 400);
+
+        assertFalse(it.said.has("can't work yet"), it.said::toString);
+    }
+
+    @Test
+    void namesNoServerThatHasJustDiedBesideAFailedOne() {
+        it.fail("b");
+        it.reports.remove("c");
+        it.poll(launcher, 30);
+        assertFalse(it.said.has("can't work yet"), it.said::toString);
+
+        it.poll(launcher, 60);
+        it.said.assertHas("the HTTP API of i-0000000c can't be read from here");
+    }
+
+    @Test
     void provesNoServerDeadThatWentBackToTheOfficialImage() {
         it.calm(launcher);
         official("c");
