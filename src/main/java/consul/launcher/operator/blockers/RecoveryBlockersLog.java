@@ -18,7 +18,7 @@ public final class RecoveryBlockersLog {
     /// Gossip shows a server as alive for up to half a minute after it has died, so a few missed answers are no fault.
     private static final int SILENT_ROUNDS = 3;
 
-    /// The time after a change of the servers or the leader in which no silent server is logged. Each such change
+    /// The time after a change of the servers or the leader in which twice the rounds are needed. Each such change
     /// starts a round at once, so a server that restarts in a deployment can miss several within seconds.
     private static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
@@ -77,10 +77,11 @@ public final class RecoveryBlockersLog {
             return;
         }
         boolean hasSettled = sinceChange.compareTo(SETTLING_TIME) >= 0;
+        int neededRounds = hasSettled ? SILENT_ROUNDS : 2 * SILENT_ROUNDS;
         Set<String> silent = new HashSet<>();
         for (String name : gaps.silent()) {
             int rounds = silences.merge(name, 1, Integer::sum);
-            if (hasSettled && rounds >= SILENT_ROUNDS) {
+            if (rounds >= neededRounds) {
                 silent.add(name);
             }
         }

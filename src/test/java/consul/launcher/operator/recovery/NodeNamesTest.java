@@ -205,16 +205,29 @@ final class NodeNamesTest {
     void namesNoServerThatIsSilentOnlyDuringTheElectionsOfADeployment() {
         it.calm(launcher);
         it.reports.remove("c");
-        for (String leader : List.of("a", "b", "a", "b")) {
-            it.leader("");
-            it.poll(launcher, 1);
-            it.leader(address(leader));
-            it.poll(launcher, 5);
-        }
+        holdElections(4);
         it.raft("c", 100);
         it.poll(launcher, 400);
 
         assertFalse(it.said.has("can't work yet"), it.said::toString);
+    }
+
+    @Test
+    void namesASilentServerAlthoughElectionsGoOn() {
+        it.calm(launcher);
+        it.reports.remove("c");
+        holdElections(6);
+
+        it.said.assertHas("the HTTP API of i-0000000c can't be read from here");
+    }
+
+    private void holdElections(int count) {
+        for (int i = 0; i < count; i++) {
+            it.leader("");
+            it.poll(launcher, 1);
+            it.leader(address("b"));
+            it.poll(launcher, 5);
+        }
     }
 
     @Test
