@@ -10,30 +10,25 @@ import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The copy of the present state by which a `snapshot restore` can be undone.
 ///
 /// The leader keeps that snapshot on its disk, whole or in part, and the restore needs room there too. Only the local
 /// server's disk can be seen, so it stands in for the leader's.
 ///
-/// @param room null if no server's data is here, or if its disk stalls
-record UndoCopy(
-        LauncherContext context,
-        SnapshotAccess access,
-        ConsulClient agent,
-        @Nullable SnapshotRoom room) {
+/// @param seesDisk whether a server's data is here, on a disk that answered before the question
+record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient agent, boolean seesDisk) {
 
     /// How long Consul may wait for its disk before the raft files are left unread.
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(3);
 
     static UndoCopy of(LauncherContext context, SnapshotAccess access, ConsulClient agent) {
-        return new UndoCopy(context, access, agent, serverRoom(context).orElse(null));
+        return new UndoCopy(context, access, agent, serverRoom(context).isPresent());
     }
 
     /// What the user should know before confirming.
     String announcement() {
-        if (room != null) {
+        if (seesDisk) {
             return "The present state is saved first.\n";
         }
         return "The present state is saved first. Only on a server whose disk answers can this command see whether"
@@ -42,10 +37,7 @@ record UndoCopy(
 
     /// @param restoredBytes the size of the state that is to be restored
     StoredSnapshot save(long restoredBytes) throws SnapshotException {
-        Optional<String> lack = room == null ? Optional.empty() : room.lackInDataBeside(restoredBytes);
-        if (lack.isPresent()) {
-            throw new SnapshotException("it may not fit, since " + lack.get());
-        }
+        requireRoom(restoredBytes);
         ProgressLine progress = new ProgressLine(context);
         try {
             return access.saver(agent, progress).saveAsReplaced();
@@ -53,6 +45,18 @@ record UndoCopy(
             throw UnwrittenSnapshot.isLeftBy(e) ? withRemedy(e) : e;
         } finally {
             progress.clear();
+        }
+    }
+
+    /// Measures anew, since the state can grow while the question is open.
+    private void requireRoom(long restoredBytes) throws SnapshotException {
+        Optional<SnapshotRoom> room = serverRoom(context);
+        if (seesDisk && room.isEmpty()) {
+            throw new SnapshotException("this server's disk doesn't answer, so the room for it is unknown");
+        }
+        Optional<String> lack = room.flatMap(found -> found.lackInDataBeside(restoredBytes));
+        if (lack.isPresent()) {
+            throw new SnapshotException("it may not fit, since " + lack.get());
         }
     }
 

@@ -1,5 +1,7 @@
 package consul.launcher.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Origin;
@@ -13,6 +15,7 @@ import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.RecordedLog;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 
 /// The launcher's command line, called within a test's JVM, and what it says.
 public final class CommandLine {
@@ -33,6 +37,9 @@ public final class CommandLine {
     final RecordedLog err = new RecordedLog();
     /// Variables that aren't set, not even by [AwsIsolation]. Only [#identity] is asked for metadata.
     final Set<String> unset = new TreeSet<>();
+
+    /// What happens while a question is open. It runs before each read of stdin.
+    Executable beforeTyping = () -> {};
 
     InstantSource clock = InstantSource.system();
     CommandRunner.Result help = new CommandRunner.Result(0, "");
@@ -58,7 +65,7 @@ public final class CommandLine {
         environment.keySet().removeAll(unset);
         return new LauncherContext(
                 Settings.read(new Environment(environment)),
-                new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
+                stdin(typed),
                 out.stream(),
                 err.log(),
                 clock,
@@ -66,6 +73,22 @@ public final class CommandLine {
                 etc,
                 _ -> help,
                 identity);
+    }
+
+    private InputStream stdin(String typed) {
+        return new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read() {
+                assertDoesNotThrow(beforeTyping);
+                return super.read();
+            }
+
+            @Override
+            public synchronized int read(byte[] buffer, int offset, int length) {
+                assertDoesNotThrow(beforeTyping);
+                return super.read(buffer, offset, length);
+            }
+        };
     }
 
     /// An instance as EC2's metadata shows it.

@@ -45,19 +45,49 @@ final class ManualRestoreTest {
         line.variables.put("TMPDIR", Files.createDirectory(home.resolve("tmp")).toString());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Follower", "Leader"})
-    void asksForNoSnapshotThatMayFillTheDisk(String state) throws IOException {
-        agent.state = state;
+    private void outgrowDisk() throws IOException {
         Path snapshot = Files.createDirectories(home.resolve("data/raft/snapshots/2-100-1798222185000"));
         try (var sparse = new RandomAccessFile(snapshot.resolve("state.bin").toFile(), "rw")) {
             sparse.setLength(home.toFile().getUsableSpace());
         }
+    }
 
+    private void stallDisk() throws IOException {
+        Path thread = Files.createDirectories(home.resolve("proc/7/task/8"));
+        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0-data-dir=" + home.resolve("data") + "\0");
+        Files.writeString(thread.resolve("status"), "State:\tD (disk sleep)\nvoluntary_ctxt_switches:\t7\n");
+    }
+
+    private void assertAsksForNoSnapshot(String why) {
         assertEquals(1, line.run(home, "dc1\n", "snapshot", "restore"));
 
-        line.out.assertHas("can't be saved");
+        line.out.assertHas("can't be saved: " + why);
         assertEquals(0, agent.asked("/v1/snapshot"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Follower", "Leader"})
+    void asksForNoSnapshotThatMayFillTheDisk(String state) throws IOException {
+        agent.state = state;
+        outgrowDisk();
+
+        assertAsksForNoSnapshot("it may not fit");
+    }
+
+    @Test
+    void countsWhatWasWrittenWhileTheQuestionWasOpen() throws IOException {
+        Files.createDirectories(home.resolve("data/raft"));
+        line.beforeTyping = this::outgrowDisk;
+
+        assertAsksForNoSnapshot("it may not fit");
+    }
+
+    @Test
+    void asksAgainIfTheDiskBeganToStallWhileTheQuestionWasOpen() throws IOException {
+        Files.createDirectories(home.resolve("data/raft"));
+        line.beforeTyping = this::stallDisk;
+
+        assertAsksForNoSnapshot("this server's disk doesn't answer");
     }
 
     @Test
@@ -70,9 +100,7 @@ final class ManualRestoreTest {
     @Test
     void leavesTheRaftFilesAloneWhileConsulWaitsForItsDisk() throws IOException {
         Files.createDirectories(home.resolve("data/raft"));
-        Path thread = Files.createDirectories(home.resolve("proc/7/task/8"));
-        Files.writeString(home.resolve("proc/7/cmdline"), "consul\0agent\0-data-dir=" + home.resolve("data") + "\0");
-        Files.writeString(thread.resolve("status"), "State:\tD (disk sleep)\nvoluntary_ctxt_switches:\t7\n");
+        stallDisk();
 
         line.run(home, "no\n", "snapshot", "restore");
 

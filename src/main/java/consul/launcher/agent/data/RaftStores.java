@@ -10,6 +10,9 @@ import java.util.List;
 /// The two places where a server may keep its raft log. If `raft/raft.db` exists, every Consul ignores `raft/wal`.
 public record RaftStores(Path data) {
 
+    /// Consul allocates each segment of its write-ahead log at once.
+    public static final long WAL_SEGMENT = 64 << 20;
+
     /// A segment's header is followed by frames. Each begins with its type, which is 0 in unused space.
     private static final int FIRST_FRAME_AT = 32;
 
@@ -21,6 +24,11 @@ public record RaftStores(Path data) {
 
     /// The bucket of `raft.db` that has the entries.
     private static final String LOG_BUCKET = "logs";
+
+    /// The room that Consul needs to begin the log in that directory anew, as in a recovery or a restore.
+    public static long newSegmentBytes(Path raft) {
+        return Files.exists(raft.resolve("wal")) ? WAL_SEGMENT : 0;
+    }
 
     /// BoltDB's file.
     public Path bolt() {

@@ -37,16 +37,16 @@ public record SnapshotRoom(Path raft, long lastSnapshotBytes, long logBytes) {
     /// Why the snapshot may not fit; empty if it does. Twice its size must be free, since the copy is often on the
     /// same disk.
     public Optional<String> lackInData() {
-        return lackFor("a snapshot needs", mostBytes());
+        return lackFor("a snapshot needs", 2 * mostBytes());
     }
 
     /// As above, if a state of that size is restored next. Consul unpacks it in its `TMPDIR`, so it counts twice too.
     public Optional<String> lackInDataBeside(long restoredBytes) {
-        return lackFor("a snapshot and the restore need", mostBytes() + restoredBytes);
+        long needed = 2 * (mostBytes() + restoredBytes) + RaftStores.newSegmentBytes(raft);
+        return lackFor("a snapshot and the restore need", needed);
     }
 
-    private Optional<String> lackFor(String whoNeeds, long stateBytes) {
-        long needed = 2 * stateBytes;
+    private Optional<String> lackFor(String whoNeeds, long needed) {
         long free = raft.toFile().getUsableSpace();
         if (free >= needed) {
             return Optional.empty();

@@ -3,6 +3,7 @@ package consul.launcher.operator.raft;
 import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.agent.data.RaftStores;
 import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.files.FileErrors;
@@ -37,8 +38,6 @@ public final class DiskRaftCopier implements RaftCopier {
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
     private static final int BLOCK = 64 << 10;
-    /// Consul allocates each segment of its write-ahead log at once.
-    private static final long WAL_SEGMENT = 64 << 20;
 
     /// The copy is synced after so many bytes, so that the time limit includes the disk's work.
     private static final long SYNC_INTERVAL = 32 << 20;
@@ -97,7 +96,7 @@ public final class DiskRaftCopier implements RaftCopier {
             return new ApiAnswer.Refused<>(NO_ROOM, lack.get());
         }
         try (HeldDirectory raft = files.openDirectory("raft")) {
-            if (files.data().toFile().getUsableSpace() > 4 * sizeOf(raft.path()) + WAL_SEGMENT) {
+            if (files.data().toFile().getUsableSpace() > 4 * sizeOf(raft.path()) + RaftStores.WAL_SEGMENT) {
                 return new OutageSnapshot(files).take(agents);
             }
         } catch (IOException e) {
@@ -110,7 +109,7 @@ public final class DiskRaftCopier implements RaftCopier {
     public void requireRoomForConsul() throws IOException {
         try (HeldDirectory raft = files.openDirectory("raft")) {
             // The state is no larger than the snapshots and the log that it is made of.
-            long needed = sizeOf(raft.path()) + (Files.exists(raft.path().resolve("wal")) ? WAL_SEGMENT : 0);
+            long needed = sizeOf(raft.path()) + RaftStores.newSegmentBytes(raft.path());
             long space = raft.path().toFile().getUsableSpace();
             if (space < needed) {
                 throw new IOException("beside the copy, Consul needs up to " + needed + " bytes in " + raftPath()

@@ -55,6 +55,16 @@ final class SnapshotRoomTest {
     }
 
     @Test
+    void countsTheSegmentThatARestoreBegins() throws IOException {
+        write("wal/00000000000000000001-0000000000000000.wal", 64 * MIB);
+
+        String lack =
+                SnapshotRoom.measure(data).lackInDataBeside(1_000_000_000 * MIB).orElseThrow();
+
+        assertTrue(lack.contains("up to 2000000064 MiB"), lack);
+    }
+
+    @Test
     void findsNoRoomBesideARestoredStateThatFitsTheDiskOnlyOnce() {
         var room = new SnapshotRoom(data, 0, 0);
 
