@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.agent.api.RaftServer;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.SnapshotName;
@@ -88,6 +89,30 @@ final class ManualRestoreTest {
         line.beforeTyping = this::stallDisk;
 
         assertAsksForNoSnapshot("this server's disk doesn't answer");
+    }
+
+    @Test
+    void makesAFollowersCopyOnTheDiskThatItHasMeasured() throws IOException {
+        followLeaderAt(agent.applied);
+
+        line.run(home, "dc1\n", "snapshot", "restore");
+
+        assertEquals(1, agent.asked("/v1/snapshot"));
+        assertEquals(1, agent.asked("/v1/snapshot?stale"));
+    }
+
+    @Test
+    void makesNoCopyOfAFollowerThatLacksWrites() throws IOException {
+        followLeaderAt(agent.applied + 1);
+
+        assertAsksForNoSnapshot("this server may lack the latest writes");
+    }
+
+    private void followLeaderAt(long index) throws IOException {
+        Files.createDirectories(home.resolve("data/raft"));
+        agent.leader = "10.0.0.2:8300";
+        agent.configuration = List.of(agent.asVoter(), new RaftServer("id-2", agent.leader, true));
+        agent.lastIndexes.put("id-2", index);
     }
 
     @Test

@@ -79,7 +79,7 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     @Override
     public ApiAnswer<?> takeSnapshot(Path to) {
-        return own.takeLocalSnapshot(to);
+        return own.takeLocalSnapshot(to, _ -> {});
     }
 
     @Override

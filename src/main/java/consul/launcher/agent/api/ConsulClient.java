@@ -356,8 +356,8 @@ public final class ConsulClient {
     }
 
     /// Makes this server take a raft snapshot of its own state, which needs no leader, and copies it into a file.
-    public ApiAnswer<Path> takeLocalSnapshot(Path to) {
-        return transport.download(LOCAL_SNAPSHOT, to, _ -> {});
+    public ApiAnswer<Path> takeLocalSnapshot(Path to, LongConsumer progress) {
+        return transport.download(LOCAL_SNAPSHOT, to, progress);
     }
 
     /// As above, but only for the server's own raft directory: Consul answers when the snapshot is there.

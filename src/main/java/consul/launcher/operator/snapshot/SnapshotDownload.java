@@ -6,16 +6,23 @@ import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.store.TransferProgress;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 
 /// Takes a snapshot from Consul into a file, and verifies it.
 ///
 /// It asks again for one that was cut off. With TLS, the leader may reset the connection of an agent that forwards the
 /// request before all is sent (hashicorp/consul#6893). That agent then answers with an error, or with half an archive.
-public record SnapshotDownload(ConsulClient consul, TransferProgress progress) {
+public record SnapshotDownload(ConsulClient consul, Source source, TransferProgress progress) {
     private static final int ATTEMPTS = 5;
 
+    /// The server that takes the snapshot, and keeps it on its disk.
+    public enum Source {
+        LEADER,
+        LOCAL_SERVER
+    }
+
     public SnapshotDownload(ConsulClient consul) {
-        this(consul, (_, _) -> {});
+        this(consul, Source.LEADER, (_, _) -> {});
     }
 
     public SnapshotArchive into(Path file) throws SnapshotException {
@@ -35,7 +42,11 @@ public record SnapshotDownload(ConsulClient consul, TransferProgress progress) {
     }
 
     private SnapshotArchive once(Path file) throws SnapshotException {
-        ApiAnswer<Path> answer = consul.saveSnapshot(file, bytes -> progress.at("taking a snapshot", bytes));
+        LongConsumer received = bytes -> progress.at("taking a snapshot", bytes);
+        ApiAnswer<Path> answer = switch (source) {
+            case LEADER -> consul.saveSnapshot(file, received);
+            case LOCAL_SERVER -> consul.takeLocalSnapshot(file, received);
+        };
         if (answer instanceof ApiAnswer.Refused<Path> refused && refused.text().contains("connection reset by peer")) {
             throw SnapshotException.damaged(answer.describe());
         }

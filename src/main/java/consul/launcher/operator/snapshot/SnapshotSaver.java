@@ -4,6 +4,7 @@ import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.snapshot.SnapshotDownload.Source;
 import consul.launcher.operator.store.HeldSnapshots;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
@@ -29,18 +30,18 @@ public record SnapshotSaver(
         TransferProgress progress) {
 
     public StoredSnapshot save() throws SnapshotException {
-        return save(UnaryOperator.identity());
+        return save(Source.LEADER, UnaryOperator.identity());
     }
 
     /// Saves the state that a restore is about to replace.
-    public StoredSnapshot saveAsReplaced() throws SnapshotException {
-        return save(SnapshotName::asReplaced);
+    public StoredSnapshot saveAsReplaced(Source source) throws SnapshotException {
+        return save(source, SnapshotName::asReplaced);
     }
 
-    private StoredSnapshot save(UnaryOperator<SnapshotName> naming) throws SnapshotException {
+    private StoredSnapshot save(Source source, UnaryOperator<SnapshotName> naming) throws SnapshotException {
         Path file = ScratchDirectory.temporaryFile(temporary);
         try {
-            SnapshotArchive archive = new SnapshotDownload(consul, progress).into(file);
+            SnapshotArchive archive = new SnapshotDownload(consul, source, progress).into(file);
             AgentSelf self = ConsulAnswers.value(consul.self(), "who it is");
             SnapshotName name = SnapshotName.of(archive, clock.instant(), self.datacenter(), self.version());
             progress.at("storing it", 0);
