@@ -108,6 +108,26 @@ final class ManualRestoreTest {
         assertAsksForNoSnapshot("this server may lack the latest writes");
     }
 
+    @Test
+    void awaitsAWriteThatAutopilotHasNotSeenYet() throws IOException {
+        followLeaderAt(agent.applied);
+        agent.index = agent.applied + 1;
+
+        assertAsksForNoSnapshot("this server may lack the latest writes");
+    }
+
+    @Test
+    void leavesTheCopyToTheLeaderAndWarnsIfTheTokenMayNotReadAutopilot() throws IOException {
+        followLeaderAt(agent.applied);
+        agent.denied.add("/v1/operator/");
+
+        line.run(home, "dc1\n", "snapshot", "restore");
+
+        line.out.assertHas("nearly full, run it on the leader");
+        assertEquals(1, agent.asked("/v1/snapshot"));
+        assertEquals(0, agent.asked("/v1/snapshot?stale"));
+    }
+
     private void followLeaderAt(long index) throws IOException {
         Files.createDirectories(home.resolve("data/raft"));
         agent.leader = "10.0.0.2:8300";
