@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
@@ -21,13 +22,13 @@ record LocalServer(ConsulClient agent) {
         return raft().isLeader();
     }
 
-    /// False for a client, and for a follower whose token may not read the leader's index.
+    boolean isServer() throws SnapshotException {
+        return self().server();
+    }
+
+    /// False for a follower whose token may not read the leader's index.
     boolean canCompareWithLeader() throws SnapshotException {
-        RaftStats raft = raft();
-        if (raft.equals(AgentReport.NO_RAFT_DATA)) {
-            return false;
-        }
-        return raft.isLeader() || !(agent.autopilotHealth() instanceof ApiAnswer.Denied);
+        return isLeader() || !(agent.autopilotHealth() instanceof ApiAnswer.Denied);
     }
 
     /// Waits until a follower has applied its own log, and the leader's log as autopilot last saw it. The first has the
@@ -42,19 +43,28 @@ record LocalServer(ConsulClient agent) {
                 Thread.currentThread().interrupt();
                 return false;
             }
-            long leadersIndex = leadersIndex();
-            if (leadersIndex > 0 && raft().appliedIndex() >= Math.max(ownIndex, leadersIndex)) {
+            if (raft().appliedIndex() >= ownIndex && !mayLagBehindLeader()) {
                 return true;
             }
         }
         return false;
     }
 
-    private long leadersIndex() throws SnapshotException {
-        return AutopilotServer.leadersIndex(ConsulAnswers.value(agent.autopilotHealth(), "for the leader's index"));
+    /// False if the token may not ask. The user was warned of that before the question.
+    private boolean mayLagBehindLeader() throws SnapshotException {
+        ApiAnswer<Long> answer = agent.autopilotHealth().map(AutopilotServer::leadersIndex);
+        if (answer instanceof ApiAnswer.Denied) {
+            return false;
+        }
+        long leadersIndex = ConsulAnswers.value(answer, "for the leader's index");
+        return leadersIndex == 0 || raft().appliedIndex() < leadersIndex;
     }
 
     private RaftStats raft() throws SnapshotException {
-        return ConsulAnswers.value(agent.self(), "who it is").raft().orElse(AgentReport.NO_RAFT_DATA);
+        return self().raft().orElse(AgentReport.NO_RAFT_DATA);
+    }
+
+    private AgentSelf self() throws SnapshotException {
+        return ConsulAnswers.value(agent.self(), "who it is");
     }
 }

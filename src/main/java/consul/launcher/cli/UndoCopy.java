@@ -24,17 +24,21 @@ record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient age
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(3);
 
     static UndoCopy of(LauncherContext context, SnapshotAccess access, ConsulClient agent) throws SnapshotException {
-        boolean isLocal = serverRoom(context).isPresent() && new LocalServer(agent).canCompareWithLeader();
+        boolean isLocal = serverRoom(context).isPresent() && new LocalServer(agent).isServer();
         return new UndoCopy(context, access, agent, isLocal);
     }
 
     /// What the user should know before confirming.
-    String announcement() {
-        if (isLocal) {
-            return "The present state is saved first.\n";
+    String announcement() throws SnapshotException {
+        if (!isLocal) {
+            return "The present state is saved first. This command can't see whether that fits: if the servers' disks"
+                    + " are nearly full, run it on the leader, while its disk answers.\n";
         }
-        return "The present state is saved first. This command can't see whether that fits: if the servers' disks"
-                + " are nearly full, run it on the leader, while its disk answers.\n";
+        if (!new LocalServer(agent).canCompareWithLeader()) {
+            return "The present state is saved first. Without operator = \"read\", this command can't see whether this"
+                    + " server has the latest writes: to be sure of them, run it on the leader.\n";
+        }
+        return "The present state is saved first.\n";
     }
 
     /// @param restoredBytes the size of the state that is to be restored

@@ -117,15 +117,15 @@ final class ManualRestoreTest {
     }
 
     @Test
-    void leavesTheCopyToTheLeaderAndWarnsIfTheTokenMayNotReadAutopilot() throws IOException {
+    void sparesTheLeadersDiskAndWarnsIfTheTokenMayNotReadAutopilot() throws IOException {
         followLeaderAt(agent.applied);
         agent.denied.add("/v1/operator/");
 
         line.run(home, "dc1\n", "snapshot", "restore");
 
-        line.out.assertHas("nearly full, run it on the leader");
+        line.out.assertHas("can't see whether this server has the latest writes");
         assertEquals(1, agent.asked("/v1/snapshot"));
-        assertEquals(0, agent.asked("/v1/snapshot?stale"));
+        assertEquals(1, agent.asked("/v1/snapshot?stale"));
     }
 
     private void followLeaderAt(long index) throws IOException {
