@@ -50,7 +50,7 @@ record LocalServer(ConsulClient agent) {
         return false;
     }
 
-    /// False if the token may not ask. The user was warned of that before the question.
+    /// False if the token may not ask.
     private boolean mayLagBehindLeader() throws SnapshotException {
         ApiAnswer<Long> answer = agent.autopilotHealth().map(AutopilotServer::leadersIndex);
         if (answer instanceof ApiAnswer.Denied) {

@@ -18,23 +18,27 @@ import java.util.Optional;
 /// Only the local server's disk can be seen, so that server takes it if it can. Otherwise the leader does.
 ///
 /// @param isLocal whether the local server takes it, as the user was told before the question
-record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient agent, boolean isLocal) {
+/// @param warnsOfLag whether the user was told there that this server may lack writes
+record UndoCopy(
+        LauncherContext context, SnapshotAccess access, ConsulClient agent, boolean isLocal, boolean warnsOfLag) {
 
     /// How long Consul may wait for its disk before the raft files are left unread.
     private static final Duration DISK_PATIENCE = Duration.ofSeconds(3);
 
     static UndoCopy of(LauncherContext context, SnapshotAccess access, ConsulClient agent) throws SnapshotException {
-        boolean isLocal = serverRoom(context).isPresent() && new LocalServer(agent).isServer();
-        return new UndoCopy(context, access, agent, isLocal);
+        var server = new LocalServer(agent);
+        boolean isLocal = serverRoom(context).isPresent() && server.isServer();
+        boolean warnsOfLag = isLocal && !server.canCompareWithLeader();
+        return new UndoCopy(context, access, agent, isLocal, warnsOfLag);
     }
 
     /// What the user should know before confirming.
-    String announcement() throws SnapshotException {
+    String announcement() {
         if (!isLocal) {
             return "The present state is saved first. This command can't see whether that fits: if the servers' disks"
                     + " are nearly full, run it on the leader, while its disk answers.\n";
         }
-        if (!new LocalServer(agent).canCompareWithLeader()) {
+        if (warnsOfLag) {
             return "The present state is saved first. Without operator = \"read\", this command can't see whether this"
                     + " server has the latest writes: to be sure of them, run it on the leader.\n";
         }
@@ -72,7 +76,8 @@ record UndoCopy(LauncherContext context, SnapshotAccess access, ConsulClient age
         if (!isLocal || server.isLeader()) {
             return Source.LEADER;
         }
-        if (!server.catchesUp()) {
+        boolean isLagHidden = !warnsOfLag && !server.canCompareWithLeader();
+        if (isLagHidden || !server.catchesUp()) {
             throw new SnapshotException("this server may lack the latest writes: run the command on the leader");
         }
         return Source.LOCAL_SERVER;

@@ -128,6 +128,16 @@ final class ManualRestoreTest {
         assertEquals(1, agent.asked("/v1/snapshot?stale"));
     }
 
+    @Test
+    void asksAgainIfALeaderHasBecomeAFollowerThatCannotCheckItsState() throws IOException {
+        followLeaderAt(agent.applied);
+        agent.denied.add("/v1/operator/");
+        agent.state = "Leader";
+        line.beforeTyping = () -> agent.state = "Follower";
+
+        assertAsksForNoSnapshot("this server may lack the latest writes");
+    }
+
     private void followLeaderAt(long index) throws IOException {
         Files.createDirectories(home.resolve("data/raft"));
         agent.leader = "10.0.0.2:8300";
