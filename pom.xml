@@ -753,6 +753,43 @@
             </build>
         </profile>
         <profile>
+            <!--
+              Compiles only the edited files, and not their users: mvn -Pquick test -Dtest=FooTest
+              Its classes can be outdated, so they have a directory of their own, and are never packaged.
+            -->
+            <id>quick</id>
+            <properties>
+                <!-- Despite its name, true compiles all files after any edit. -->
+                <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+            </properties>
+            <build>
+                <directory>${project.basedir}/target/quick</directory>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>no-package</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <skip>false</skip>
+                                    <rules>
+                                        <alwaysFail>
+                                            <message>The classes of -Pquick can be outdated: run package and verify without it.</message>
+                                        </alwaysFail>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Error Prone and NullAway, which make the compiler five times slower: mvn -Plint test-compile -->
             <id>lint</id>
             <properties>

@@ -88,12 +88,39 @@ final class MavenProcessIT {
         assertTrue(log.contains("Tests run: 1,"), log);
     }
 
+    @Test
+    void aFullBuildFindsTheChangedSignatureThatAQuickOneMisses() throws IOException {
+        Path sources = Files.createDirectories(project.resolve("src/main/java"));
+        Files.writeString(sources.resolve("Used.java"), "class Used { static int one() { return 1; } }");
+        Files.writeString(sources.resolve("User.java"), "class User { int one = Used.one(); }");
+        run(Command.of("mvn", "-B", "compile"));
+        run(Command.of("mvn", "-B", "-Pquick", "compile"));
+        Files.writeString(sources.resolve("Used.java"), "class Used { static int one(int n) { return n; } }");
+
+        String quick = run(Command.of("mvn", "-B", "-Pquick", "compile"));
+        String full = run(Command.of("mvn", "-B", "compile"), 1);
+
+        assertTrue(quick.contains("Compiling 1 source file"), quick);
+        assertTrue(full.contains("User.java"), full);
+    }
+
+    @Test
+    void packagesNoClassesOfAQuickBuild() {
+        String log = run(Command.of("mvn", "-B", "-Pquick", "package"), 1);
+
+        assertTrue(log.contains("The classes of -Pquick can be outdated"), log);
+    }
+
     private String run(Command maven) {
+        return run(maven, 0);
+    }
+
+    private String run(Command maven, int exitCode) {
         return maven.in(project)
                 .with("JAVA_HOME", JDK)
                 .allowingDownloads()
                 .run(PATIENCE)
-                .exits(0)
+                .exits(exitCode)
                 .stdout();
     }
 }
