@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.start.plan.LaunchPlan;
-import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
-import consul.launcher.testkit.Eventually;
-import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.ServerCertificate;
 import java.io.IOException;
@@ -32,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What the launcher derives, against the user's own value for it and for its neighbours. A real Consul runs each row,
-/// in a network namespace of its own, since most listen at 0.0.0.0.
+/// What the launcher derives, against the user's own value for it and for its neighbours. A real Consul runs each row.
 final class DerivedSettingsConsulIT {
 
     /// The columns:
@@ -90,7 +85,6 @@ final class DerivedSettingsConsulIT {
             """;
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String VERSION = RealConsul.find().version();
     private static final ServerCertificate CERTIFICATE = ServerCertificate.valid();
     private static final Map<String, String> TOKENS = ClusterSecrets.tokens();
 
@@ -103,7 +97,7 @@ final class DerivedSettingsConsulIT {
     record Row(List<String> groups, List<String> given, List<String> expected) {}
 
     static List<Row> rows() {
-        String age = VERSION.matches("Consul v1\\.([0-9]|1[0-3])\\..*") ? "old" : "new";
+        String age = PlannedConsul.VERSION.matches("Consul v1\\.([0-9]|1[0-3])\\..*") ? "old" : "new";
         return ROWS.lines()
                 .filter(line -> !line.isEmpty())
                 .map(line -> line.split(" *\\| *", -1))
@@ -129,7 +123,7 @@ final class DerivedSettingsConsulIT {
     }
 
     private void check(Row row, LaunchPlan plan) throws IOException {
-        try (Running consul = start(plan)) {
+        try (Running consul = PlannedConsul.start(plan)) {
             // A client that waits for its certificate has no API.
             boolean hasApi = row.expected().stream().noneMatch(expected -> expected.startsWith("log:"));
             JsonNode config = hasApi ? running(row, consul) : JSON.missingNode();
@@ -138,7 +132,7 @@ final class DerivedSettingsConsulIT {
                 switch (parts[0]) {
                     case "warns" ->
                         assertTrue(plan.warnings().toString().contains(parts[1]), row + ": " + plan.warnings());
-                    case "log" -> awaitOutput(row, consul, parts[1]);
+                    case "log" -> PlannedConsul.awaitOutput(row, consul, parts[1]);
                     default -> assertEquals(parts[1], text(config, parts[0]), row + ": " + parts[0]);
                 }
             }
@@ -192,7 +186,6 @@ final class DerivedSettingsConsulIT {
         NetworkMode mode = row.groups().contains("sidecar") ? NetworkMode.AWSVPC : NetworkMode.HOST;
         line.identity =
                 (_, _) -> new IdentityLookup.Found(CommandLine.instance("i-0123456789abcdef0", "eu-west-1", mode));
-        line.help = new CommandRunner.Result(0, VERSION);
         line.clock = InstantSource.fixed(Instant.EPOCH);
         line.variables.put("CONSUL_DISABLE_PERM_MGMT", "true");
         line.variables.put("CONSUL_DATA_DIR", home.resolve("data").toString());
@@ -203,9 +196,7 @@ final class DerivedSettingsConsulIT {
         List<String> words = new ArrayList<>(List.of("agent"));
         row.given().stream().filter(setting -> setting.startsWith("-")).forEach(words::add);
         words.addAll(arguments);
-        return new LaunchPlanner(line.context(Path.of("/proc"), home.resolve("etc"), ""))
-                .plan(words)
-                .orThrow();
+        return PlannedConsul.plan(line, home, words);
     }
 
     /// The derived flags, and the list of generated keys.
@@ -217,30 +208,9 @@ final class DerivedSettingsConsulIT {
         return Stream.concat(flags, generated).toList();
     }
 
-    private static Running start(LaunchPlan plan) throws IOException {
-        for (SetupStep step : plan.invocation().steps()) {
-            step.change().make(CommandRunner.real());
-        }
-        return Command.of(
-                        List.of("bin/lib/apart", "sh", "-c", "ip address add 10.0.0.9 dev lo && exec \"$@\"", "sh"),
-                        RealConsul.find().binary(),
-                        "agent",
-                        plan.agentArguments())
-                .without("CONSUL_")
-                .with("CHECKPOINT_DISABLE", "1")
-                .start();
-    }
-
-    private static void awaitOutput(Row row, Running consul, String text) {
-        Eventually.until(
-                () -> row + ": " + text + " in " + consul,
-                () -> consul.stdoutSoFar().contains(text) || !consul.isAlive());
-        assertTrue(consul.isAlive(), () -> row + ": " + consul);
-    }
-
     /// The configuration that Consul runs with.
     private JsonNode running(Row row, Running consul) throws IOException {
-        awaitOutput(row, consul, "Consul agent running!");
+        PlannedConsul.awaitOutput(row, consul, PlannedConsul.RUNNING);
         int port = row.given().contains("ports.http=8501") ? 8501 : 8500;
         Running.Finished self = Command.of(
                         List.of("nsenter", "--target", consul.pid(), "--user", "--net", "--preserve-credentials"),
