@@ -40,8 +40,8 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
         private static final long serialVersionUID = 1;
 
-        InvalidJsonException(JsonException cause) {
-            super(cause.getMessage(), 0);
+        InvalidJsonException(String message) {
+            super(message, 0);
         }
     }
 
@@ -78,6 +78,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
     /// @throws ParseException with a message such as `line 3, column 7: expected a key`, which quotes nothing
     static ConfigurationText read(String text, Format format) throws ParseException {
+        refuseByteOrderMark(text, format);
         List<String> retryJoin = new ArrayList<>();
         Map<String, String> values = new HashMap<>();
         BiConsumer<String, String> collector = (path, value) -> {
@@ -100,11 +101,20 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
         return new ConfigurationText(values, retryJoin);
     }
 
+    /// Consul refuses the mark, and an editor doesn't show it. That of UTF-16 is two bytes that aren't UTF-8.
+    private static void refuseByteOrderMark(String text, Format format) throws ParseException {
+        boolean isUtf16 = text.startsWith("\uFFFD\uFFFD") && text.contains("\0");
+        if (isUtf16 || text.startsWith("\uFEFF")) {
+            String message = "line 1, column 1: a byte-order mark (save the text as UTF-8 without one)";
+            throw format == Format.JSON ? new InvalidJsonException(message) : new ParseException(message, 0);
+        }
+    }
+
     private static void readJson(String text, BiConsumer<String, String> values) throws ParseException {
         try {
             collect("", Json.parseObject(text), values);
         } catch (JsonException e) {
-            throw e.isSyntaxError() ? new InvalidJsonException(e) : new ParseException(e.getMessage(), 0);
+            throw e.isSyntaxError() ? new InvalidJsonException(e.getMessage()) : new ParseException(e.getMessage(), 0);
         }
     }
 

@@ -2,11 +2,13 @@ package consul.launcher.agent.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.cli.CommandLine;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Subnet;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -80,6 +83,17 @@ final class ValidateConsulIT {
         Files.writeString(config.resolve("own.json"), text);
 
         assertEquals(isRefusedByConsul(), isProblemForDoctor(), line.out::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"own.json, UTF-8", "own.json, UTF-16LE", "own.json, UTF-16BE", "own.hcl, UTF-8", "own.hcl, UTF-16LE"})
+    void namesAByteOrderMark(String file, Charset encoding) throws IOException {
+        Files.writeString(config.resolve(file), "\uFEFF{\"datacenter\": \"mine\"}", encoding);
+
+        line.run(home, "", "doctor", "agent");
+
+        assertTrue(isRefusedByConsul());
+        line.out.assertHas("a byte-order mark");
     }
 
     static Stream<String> valuesBeyondTheLaunchersLimits() {
