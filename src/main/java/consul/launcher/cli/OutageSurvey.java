@@ -24,14 +24,28 @@ record OutageSurvey(LauncherContext context) {
     /// Without a leader, an agent can take 7 s to describe itself.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    Optional<MissingVoters> ask() {
-        return answersWithoutLeader().flatMap(this::in);
+    /// What the agent says of its leader.
+    enum Leader {
+        KNOWN,
+        NONE,
+        /// `doctor` says why.
+        NO_ANSWER
     }
 
-    /// Empty if the agent knows a leader, or can't be asked. `doctor` says why it can't.
-    Optional<ServerAnswers> answersWithoutLeader() {
-        return agent().filter(OutageSurvey::knowsNoLeader)
-                .map(agent -> ServerAnswers.take(agent, new Deadline(TIMEOUT)));
+    Optional<MissingVoters> ask() {
+        return leader() == Leader.NONE ? answers().flatMap(this::in) : Optional.empty();
+    }
+
+    Leader leader() {
+        return agent().map(
+                        agent -> new Deadline(SHORT_TIMEOUT).ask(agent::leader).join())
+                .flatMap(ApiAnswer::toOptional)
+                .map(address -> address.isEmpty() ? Leader.NONE : Leader.KNOWN)
+                .orElse(Leader.NO_ANSWER);
+    }
+
+    Optional<ServerAnswers> answers() {
+        return agent().map(agent -> ServerAnswers.take(agent, new Deadline(TIMEOUT)));
     }
 
     /// Empty for a server that is locked out: the voters are missing only from its own gossip pool.
@@ -46,12 +60,6 @@ record OutageSurvey(LauncherContext context) {
             return Optional.empty();
         }
         return MissingVoters.of(answers).filter(voters -> voters.areAllListed() || !mayHideMembers());
-    }
-
-    private static boolean knowsNoLeader(ConsulClient agent) {
-        ApiAnswer<String> leader =
-                new Deadline(SHORT_TIMEOUT).ask(agent::leader).join();
-        return leader instanceof ApiAnswer.Ok(String address) && address.isEmpty();
     }
 
     /// Consul leaves out the members that the token may not read, although they may be alive.

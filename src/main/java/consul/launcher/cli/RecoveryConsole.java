@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.agent.api.ServerAnswers;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.cli.OutageSurvey.Leader;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.protocol.Prerequisite;
@@ -62,16 +63,24 @@ final class RecoveryConsole {
     int status() {
         return inDataDirectory(() -> {
             var survey = new OutageSurvey(context);
-            Optional<ServerAnswers> outage = survey.answersWithoutLeader();
+            Leader leader = survey.leader();
+            Optional<ServerAnswers> outage = leader == Leader.NONE ? survey.answers() : Optional.empty();
             Optional<OutageReport> report = OutageReport.read(files);
             boolean isWatched = whyUnwatched().isEmpty();
             boolean makesPlans = isWatched
                     && (report.isPresent() || context.settings().recovery().mode() != RecoveryMode.OFF);
             outage.ifPresent(answers -> context.print(text.outage(survey.in(answers), report, makesPlans)));
-            boolean isUnreported = outage.isPresent() && report.isEmpty() && isWatched;
-            print(isUnreported ? RecoveryStatusText.NO_REPORT_YET : describe(report));
-            return print("\n" + status.directory() + snapshots());
+            print(report.isEmpty() && isWatched ? withoutReport(leader, makesPlans) : describe(report));
+            return print("\n" + status.directory(text::peersFile) + snapshots());
         });
+    }
+
+    private String withoutReport(Leader leader, boolean makesPlans) throws IOException {
+        return switch (leader) {
+            case KNOWN -> text.sound(status.current(Optional.empty()), makesPlans);
+            case NONE -> RecoveryStatusText.NO_REPORT_YET;
+            case NO_ANSWER -> status.current(Optional.empty());
+        };
     }
 
     int plan() {

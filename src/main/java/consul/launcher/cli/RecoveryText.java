@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
@@ -19,6 +20,26 @@ record RecoveryText(Terminal terminal) {
 
     private static final String IF_UNWATCHED =
             "ask on a server whose launcher watches the quorum. If there is none, see " + Docs.page("recovery.md");
+
+    /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait.
+    ///
+    /// @param noReport the line that scripts match, and that names the setting if the launcher makes no plans
+    String sound(String noReport, boolean makesPlans) {
+        String verdict = "there is a leader, so the quorum needs no recovery\n";
+        return terminal.isPipe() || !makesPlans ? verdict + noReport : verdict;
+    }
+
+    /// A pipe gets the state's name, which scripts match.
+    String peersFile(PeersFile state) {
+        if (terminal.isPipe()) {
+            return state.name();
+        }
+        return switch (state) {
+            case ABSENT -> "none, as is normal";
+            case OURS -> "written for the launcher's recovery plan";
+            case STRAY -> "present, but not from the launcher's recovery plan";
+        };
+    }
 
     /// The first lines in an outage: who is missing, and the safest next step.
     ///

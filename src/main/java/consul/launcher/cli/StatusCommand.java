@@ -48,8 +48,13 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TlsException {
-        ClusterStatus status = new StatusSurvey(context, timeout).take();
-        context.print(json ? StatusJson.of(status) : new StatusText(status, Terminal.of(context)).text());
+        var survey = new StatusSurvey(context, timeout);
+        ClusterStatus status = survey.take();
+        if (json) {
+            context.print(StatusJson.of(status));
+        } else {
+            context.print(new StatusText(status, survey.unreadableCertificate(), Terminal.of(context)).text());
+        }
         return switch (status.level()) {
             case OK -> 0;
             case WARNING -> 1;

@@ -30,6 +30,7 @@ import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.AlarmFactsProbe;
+import consul.launcher.watch.status.CertificateExpiry;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ClusterStatus.Clients;
 import consul.launcher.watch.status.ClusterStatus.Question;
@@ -133,6 +134,11 @@ final class StatusSurvey {
                 late,
                 otherCluster.join(),
                 hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(context).in(answers));
+    }
+
+    /// See [CertificateExpiry#unreadableVariable].
+    Optional<String> unreadableCertificate() {
+        return new CertificateExpiry(settings.environment()).unreadableVariable();
     }
 
     private boolean mayWait() {

@@ -21,7 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The output of `status` as text: the servers, a summary, and the findings.
-record StatusText(ClusterStatus status, Terminal terminal) {
+///
+/// @param unreadableCertificate the name of a variable that is set, but gives no certificate
+record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, Terminal terminal) {
 
     private static final String UNKNOWN = "unknown";
     private static final int GAP = 2;
@@ -124,11 +126,19 @@ record StatusText(ClusterStatus status, Terminal terminal) {
     }
 
     private String certificate() {
-        String none = terminal.isPipe() ? "none in CONSUL_TLS_CERT" : "CONSUL_TLS_CERT is not set, or not readable";
-        return status.facts()
-                .certificateDays()
-                .map(days -> fact("certificate", days + " days left", Tone.PLAIN))
-                .orElse(fact("certificate", none, Tone.FAINT));
+        Optional<Long> days = status.facts().certificateDays();
+        List<String> parts = new ArrayList<>();
+        if (days.isPresent()) {
+            parts.add(days.get() + " days left");
+        } else if (terminal.isPipe()) {
+            parts.add("none in CONSUL_TLS_CERT");
+        }
+        unreadableCertificate.ifPresent(name -> parts.add(name + " is not readable as a certificate"));
+        if (parts.isEmpty()) {
+            return fact("certificate", "CONSUL_TLS_CERT is not set", Tone.FAINT);
+        }
+        Tone tone = unreadableCertificate.isPresent() ? Tone.WARNING : Tone.PLAIN;
+        return fact("certificate", String.join("; ", parts), tone);
     }
 
     /// The cause of a fault is among the findings.

@@ -10,6 +10,7 @@ import consul.launcher.host.container.DataDirectoryLock;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.operator.evidence.BlockedReason;
 import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DiagnosisTest {
 
     private static final Instant NOW = Instant.parse("2027-01-01T18:21:59Z");
+    private static final String NO_RECOVERY = "there is a leader, so the quorum needs no recovery\n";
 
     @TempDir
     Path home;
@@ -152,6 +154,57 @@ final class DiagnosisTest {
     }
 
     @Test
+    void aSoundRecoveryStatusBeginsWithTheLeader() throws IOException {
+        line.useTerminal(home, 80);
+
+        assertEquals(0, run("recovery status"));
+
+        assertTrue(said().startsWith(NO_RECOVERY + "\ndata directory"), this::said);
+    }
+
+    @Test
+    void aSoundRecoveryStatusKeepsTheLinesThatScriptsMatch() throws IOException {
+        write("data/launcher/complete", NOW + "\n");
+
+        assertEquals(0, run("recovery status"));
+
+        assertTrue(said().startsWith(NO_RECOVERY + "no report: there is a leader\n"), this::said);
+        line.out.assertHas("\npeers.json      ABSENT\n");
+    }
+
+    @Test
+    void recoveryStatusDoesNotCallTheQuorumSoundWithoutTheAgentsAnswer() throws IOException {
+        write("data/launcher/complete", NOW + "\n");
+        own.close();
+
+        assertEquals(0, run("recovery status"));
+
+        assertFalse(said().contains(NO_RECOVERY), this::said);
+    }
+
+    @Test
+    void statusTellsAnUnsetCertificateFromAnUnreadableOne() throws IOException {
+        line.useTerminal(home, 120);
+        run("status");
+        line.out.assertHas("certificate  CONSUL_TLS_CERT is not set\n");
+
+        line.variables.put("CONSUL_TLS_CERT_FILE", home.resolve("missing.pem").toString());
+        run("status");
+        line.out.assertHas("certificate  CONSUL_TLS_CERT_FILE is not readable as a certificate\n");
+    }
+
+    @Test
+    void statusNamesAnUnreadableCertificateBesideTheDaysOfItsAuthority() {
+        line.variables.put(
+                "CONSUL_TLS_CA", ServerCertificate.valid().authority().certificatePem());
+        line.variables.put("CONSUL_TLS_CERT_FILE", home.resolve("missing.pem").toString());
+
+        run("status");
+
+        line.out.assertHas(" days left; CONSUL_TLS_CERT_FILE is not readable as a certificate\n");
+    }
+
+    @Test
     void recoveryStatusClaimsNoLeaderBeforeGossipMissesTheVoters() {
         own.leader = "";
 
@@ -249,7 +302,7 @@ final class DiagnosisTest {
 
         line.out.assertHas("as of " + NOW + "\nthere has been no leader for at least 54 s, since 2027-01-01T18:21:05Z");
         assertTrue(said().lines().allMatch(row -> row.length() <= 80 || row.contains("/")), this::said);
-        line.out.assertHas("\npeers.json      ABSENT\n");
+        line.out.assertHas("\npeers.json      none, as is normal\n");
     }
 
     @ParameterizedTest

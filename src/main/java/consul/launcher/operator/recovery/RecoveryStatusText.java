@@ -2,6 +2,7 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.data.DataFiles.DamagedFileException;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.RecoveryJournal.PeersFile;
 import consul.launcher.operator.ledger.DeathProof;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// The texts of `recovery status` and `recovery plan`, from the files in the data directory.
@@ -47,18 +49,21 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
     }
 
     /// What the data directory holds, as a paragraph.
-    public String directory() throws IOException {
+    ///
+    /// @param wording gives the text for the state of `peers.json`
+    public String directory(Function<PeersFile, String> wording) throws IOException {
         String journal = files.journal()
                 .entry()
                 .map(entry -> "consul-launcher recovery " + entry.hash() + " " + entry.step())
                 .orElse("no plan is being applied");
         String owner = files.read(LauncherFiles.OWNER).orElse("not known yet");
+        String peers = wording.apply(files.journal().peersFile());
         return """
                 data directory  %s
                 written by      %s
                 peers.json      %s
                 journal         %s
-                %s""".formatted(files.data(), owner, files.journal().peersFile(), journal, proofs());
+                %s""".formatted(files.data(), owner, peers, journal, proofs());
     }
 
     /// The report of a running launcher.

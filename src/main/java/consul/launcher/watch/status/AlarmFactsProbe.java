@@ -12,21 +12,14 @@ import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.protocol.Prerequisite.Observation;
-import consul.launcher.common.settings.Variables;
-import consul.launcher.common.tls.Pem;
-import consul.launcher.common.tls.TlsException;
-import consul.launcher.common.variable.Variable;
 import consul.launcher.watch.protection.AgentSetup;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /// Reads the [AlarmFacts] from the local agent, the data directory and the variables.
 ///
@@ -136,30 +129,8 @@ public record AlarmFactsProbe(
         return Optional.of(overdue.isBefore(clock.instant()));
     }
 
-    /// A rotation leaves old CAs in the bundle, so the CA that expires last counts.
     private Optional<Long> certificateDays() {
-        Optional<Instant> ofChain = ends(Variables.CONSUL_TLS_CERT).min(Comparator.naturalOrder());
-        Optional<Instant> ofAuthority = ends(Variables.CONSUL_TLS_CA).max(Comparator.naturalOrder());
-        Optional<Instant> end =
-                Stream.concat(ofChain.stream(), ofAuthority.stream()).min(Comparator.naturalOrder());
-        return end.map(this::daysUntil);
-    }
-
-    private long daysUntil(Instant end) {
-        return Math.floorDiv(
-                Duration.between(clock.instant(), end).toSeconds(),
-                Duration.ofDays(1).toSeconds());
-    }
-
-    private Stream<Instant> ends(Variable<String> variable) {
-        String text =
-                setup.settings().environment().readEitherForm(variable).value().orElse("");
-        try {
-            return Pem.certificates(text, variable.name()).stream()
-                    .map(link -> link.getNotAfter().toInstant());
-        } catch (TlsException e) {
-            return Stream.empty();
-        }
+        return new CertificateExpiry(setup.settings().environment()).daysLeft(clock.instant());
     }
 
     /// Computed as `df` does, without the blocks that are reserved for root.

@@ -121,7 +121,7 @@ final class EarlierRecoveryStateTest {
     })
     void showsAndTakesBackARecoveryThatWasCutOff(String state, String step) throws IOException {
         LauncherFiles files = open(state);
-        String status = new RecoveryStatusText(files, () -> LATER).directory();
+        String status = new RecoveryStatusText(files, () -> LATER).directory(Enum::name);
 
         files.journal().cleanUpInterruptedRecovery(said.log());
 

@@ -224,7 +224,7 @@ final class QuorumTaskTest {
                         + lost.plusSeconds(11) + ", the launcher decides what can be done, if it sees no leader until"
                         + " then (CONSUL_QUORUM_RECOVERY_CONFIRM)\n",
                 status.current(OutageReport.read(it.files)));
-        assertTrue(status.directory().contains("not proven yet  " + instance("b")));
+        assertTrue(status.directory(Enum::name).contains("not proven yet  " + instance("b")));
         it.poll(launcher, 120);
         String decided = status.current(OutageReport.read(it.files));
         assertTrue(decided.contains("\nthere has been no leader for at least 4 s, since " + lost + "\n"), decided);

@@ -35,7 +35,7 @@ final class RecoveryStatusTextTest {
                                 Optional.empty())
                         .text());
 
-        String status = texts.directory() + texts.current(Optional.empty());
+        String status = texts.directory(Enum::name) + texts.current(Optional.empty());
 
         assertTrue(status.contains("written by      i-0000000a\n"), status);
         assertTrue(status.contains("peers.json      ABSENT\n"), status);
@@ -55,7 +55,7 @@ final class RecoveryStatusTextTest {
     void tellsOfADamagedLedger() throws IOException {
         disk.texts.put("launcher/ledger", "\n");
 
-        String status = texts.directory();
+        String status = texts.directory(Enum::name);
 
         assertTrue(status.contains("proofs of death can't be read, and are gathered anew: line 1 is not"), status);
     }
