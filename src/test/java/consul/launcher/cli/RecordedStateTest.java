@@ -67,6 +67,7 @@ final class RecordedStateTest {
 
         assertTrue(releases.containsAll(COPIED_FROM_DRILLS), "the changelog's headings aren't understood");
         assertEquals(List.of(), missing, "releases without state: run bin/lib/record-state, as CONTRIBUTING.md says");
+        assertEquals(releases.getFirst(), EarlierRelease.recorded().getLast(), "the newest release");
     }
 
     @ParameterizedTest
@@ -165,16 +166,19 @@ final class RecordedStateTest {
         assertFalse(Files.exists(directory.resolve("launcher/journal")));
     }
 
+    /// Beside the survivor, a plan can have a replacement that the survivor added while it still led.
     @ParameterizedTest
     @MethodSource(RECORDED)
-    void keepsAPlanThatConsulHasReadForItsVerification(String release) throws IOException {
+    void keepsAPlanThatConsulHasReadForItsVerification(String release) throws IOException, JsonException {
         LauncherFiles files = open(release + "/start");
+        Set<String> planned = Set.copyOf(Json.parse(text("raft/peers.json")).findValuesAsText("id"));
         Files.delete(directory.resolve("raft/peers.json"));
 
         files.journal().cleanUpInterruptedRecovery(new RecordedLog().log());
 
         assertTrue(files.journal().applied().isPresent());
-        assertEquals(Set.of(text("node-id")), files.journal().plannedIds());
+        assertTrue(planned.contains(text("node-id")));
+        assertEquals(planned, files.journal().plannedIds());
     }
 
     @ParameterizedTest

@@ -1,7 +1,9 @@
 package consul.launcher.testkit;
 
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 
 /// The files that earlier releases wrote, in `src/test/resources/earlier-releases`.
@@ -14,11 +16,13 @@ public final class EarlierRelease {
 
     private EarlierRelease() {}
 
+    /// The oldest first.
     public static List<String> recorded() {
         return Unchecked.list(ROOT).stream()
                 .filter(Files::isDirectory)
                 .map(directory -> directory.getFileName().toString())
                 .filter(name -> name.contains("."))
+                .sorted(Comparator.comparing(Version::parse))
                 .toList();
     }
 
