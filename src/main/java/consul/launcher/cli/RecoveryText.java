@@ -23,10 +23,13 @@ record RecoveryText(Terminal terminal) {
 
     /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait.
     ///
-    /// @param noReport the line that scripts match, and that names the setting if the launcher makes no plans
+    /// @param noReport the line that scripts match in a pipe. It names the setting if the launcher makes no plans
     String sound(String noReport, boolean makesPlans) {
+        if (terminal.isPipe()) {
+            return noReport;
+        }
         String verdict = "there is a leader, so the quorum needs no recovery\n";
-        return terminal.isPipe() || !makesPlans ? verdict + noReport : verdict;
+        return makesPlans ? verdict : verdict + noReport;
     }
 
     /// A pipe gets the state's name, which scripts match.

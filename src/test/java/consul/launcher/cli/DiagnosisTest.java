@@ -163,17 +163,18 @@ final class DiagnosisTest {
     }
 
     @Test
-    void aSoundRecoveryStatusKeepsTheLinesThatScriptsMatch() throws IOException {
+    void aSoundRecoveryStatusInAPipeBeginsWithTheLineThatScriptsMatch() throws IOException {
         write("data/launcher/complete", NOW + "\n");
 
         assertEquals(0, run("recovery status"));
 
-        assertTrue(said().startsWith(NO_RECOVERY + "no report: there is a leader\n"), this::said);
+        assertTrue(said().startsWith("no report: there is a leader\n"), this::said);
         line.out.assertHas("\npeers.json      ABSENT\n");
     }
 
     @Test
     void recoveryStatusDoesNotCallTheQuorumSoundWithoutTheAgentsAnswer() throws IOException {
+        line.useTerminal(home, 80);
         write("data/launcher/complete", NOW + "\n");
         own.close();
 
