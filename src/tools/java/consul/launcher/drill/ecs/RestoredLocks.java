@@ -71,6 +71,8 @@ final class RestoredLocks {
 
     private void movePrimaryAfterSnapshot(Patroni former, Patroni current) {
         former.sql("CREATE TABLE orders (id integer)");
+        // A replica reports "streaming" at each attempt, even before its slot exists. Promoted then, it would diverge.
+        stage.until("the table at the replica", () -> hasTable(current));
         stage.until(
                 "both members in failsafe mode",
                 () -> server().get("/v1/kv/service/" + Patroni.SERVICE + "/failsafe?raw")
@@ -91,6 +93,11 @@ final class RestoredLocks {
         register(OLD_ADDRESS);
         stage.until("the names to be cached", () -> isTaggedAsPrimary(clients.getLast()) && isDnsRight(OLD_ADDRESS));
         stage.endWrites();
+    }
+
+    private static boolean hasTable(Patroni member) {
+        return member.sql("SELECT count(*) FROM pg_tables WHERE tablename = 'orders'")
+                .equals("1");
     }
 
     private void loseAndRestore(Patroni former, Patroni current) {
