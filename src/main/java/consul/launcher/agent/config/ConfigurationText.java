@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// A text of Consul's configuration, parsed.
 ///
@@ -40,7 +41,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
         private static final long serialVersionUID = 1;
 
-        InvalidJsonException(String message) {
+        InvalidJsonException(@Nullable String message) {
             super(message, 0);
         }
     }
