@@ -107,7 +107,7 @@ final class StatusSurvey {
         CompletableFuture<WriteResult> pendingWrite =
                 Deadline.inBackground(() -> new WriteProbe(agent).ask(leaderAddress, deadline));
         CompletableFuture<ApiAnswer<Voters>> voters =
-                deadline.ask(() -> new ApiAnswer.Ok<>(hasLeader ? votersAfter(pendingWrite, probe) : Voters.UNKNOWN));
+                deadline.ask(() -> new ApiAnswer.Ok<>(hasLeader ? votersDuring(pendingWrite, probe) : Voters.UNKNOWN));
         AlarmFacts vitals = hasLeader ? vitalsWithLeader(probe, voters) : probe.withoutLeader();
         WriteResult write = pendingWrite.join();
 
@@ -145,13 +145,14 @@ final class StatusSurvey {
         return deadline.isFurtherAwayThan(LAST_REQUESTS);
     }
 
-    /// Stalled voters show only once autopilot has seen the entry of a write that hangs.
-    private Voters votersAfter(CompletableFuture<WriteResult> write, AlarmFactsProbe probe) {
+    /// Judges the voters at once, since a stall takes seconds to show. If the write hangs, judges them again: in an
+    /// idle cluster they are behind only once autopilot has seen its entry.
+    private Voters votersDuring(CompletableFuture<WriteResult> write, AlarmFactsProbe probe) {
         Duration wait = Collections.min(List.of(AUTOPILOT_ROUND, deadline.left().minus(LAST_REQUESTS)));
-        write.copy()
-                .completeOnTimeout(new WriteResult.Late(), wait.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        return probe.voters(this::mayWait);
+        CompletableFuture<Boolean> hangs =
+                write.thenApply(_ -> false).completeOnTimeout(true, wait.toMillis(), TimeUnit.MILLISECONDS);
+        Voters first = probe.voters(this::mayWait);
+        return hangs.join() && mayWait() ? probe.voters(this::mayWait) : first;
     }
 
     private int expectedServers() {

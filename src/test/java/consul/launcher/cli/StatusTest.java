@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StatusTest {
 
     private static final String SELF = "/v1/agent/self";
+    private static final String WRITE = "PUT /v1/txn";
+    private static final String STALLED = " stores none of the leader's writes";
 
     @TempDir
     Path home;
@@ -173,7 +176,7 @@ final class StatusTest {
 
     @Test
     void onlyWarnsOfAWriteThatIsLateWithinAShortTimeout() {
-        hold(own, "PUT /v1/txn");
+        hold(own, WRITE);
 
         JsonNode status = statusWithLate("a write");
 
@@ -195,7 +198,7 @@ final class StatusTest {
     @Tag("slow")
     @Test
     void namesALeaderThatAnswersNoReadAndNotTheFollowersThatWaitForIt() throws IOException {
-        hold(own, "/v1/catalog/service/consul-launcher-none", "PUT /v1/txn");
+        hold(own, "/v1/catalog/service/consul-launcher-none", WRITE);
         hold(follower, SELF);
 
         Said said = status("--json", "--timeout", "15s");
@@ -262,14 +265,46 @@ final class StatusTest {
 
     @Test
     void namesAVoterThatStoresNothingAndDoesNotCountIt() throws IOException {
-        own.lastIndexes.put(follower.id, 98L);
-        follower.index = 99;
+        stall(follower);
 
         Said said = status("--json");
 
         assertEquals(0, said.json().path("failureTolerance").asInt(-1), said::text);
         assertFalse(said.json().path("survivesZone").asBoolean(true), said::text);
-        assertTrue(said.text().contains(follower.name + " stores none of the leader's writes"), said::text);
+        assertTrue(said.text().contains(follower.name + STALLED), said::text);
+    }
+
+    @Test
+    void namesAStalledVoterWithinAShortTimeoutWhileAWriteHangs() {
+        stall(follower);
+        hold(own, WRITE);
+
+        // A busy machine can use up the time that shows a stall.
+        Eventually.value(
+                () -> "the stalled voter in " + status("--timeout=9s").text(),
+                () -> Optional.of(status("--timeout=9s").text())
+                        .filter(text -> text.contains(follower.name + STALLED)));
+    }
+
+    @Tag("slow")
+    @Test
+    void blamesFollowersWhoseStallShowsOnlyAfterTheWrite() {
+        // Otherwise the fake would report its own index for the leader.
+        own.lastIndexes.put(leader.id, leader.index);
+        var rounds = new AtomicInteger();
+        own.onAsked = question -> {
+            if (question.startsWith("/v1/operator/autopilot/health") && rounds.incrementAndGet() > 1) {
+                stall(own);
+                stall(follower);
+            }
+            if (question.startsWith(WRITE)) {
+                release.join();
+            }
+        };
+
+        String text = status().text();
+
+        assertTrue(text.contains("takes no write, since too few voters store its entries"), text);
     }
 
     @Test
@@ -326,6 +361,11 @@ final class StatusTest {
     @ValueSource(strings = {"soon", "0s", "-1s", "2h"})
     void refusesAWrongTimeout(String timeout) {
         assertEquals(64, status("--timeout=" + timeout).exitCode());
+    }
+
+    private void stall(FakeAgent voter) {
+        own.lastIndexes.put(voter.id, 98L);
+        voter.index = 99;
     }
 
     /// Keeps the agent from answering the requests whose path begins so.
