@@ -21,14 +21,18 @@ record RecoveryText(Terminal terminal) {
     private static final String IF_UNWATCHED =
             "ask on a server whose launcher watches the quorum. If there is none, see " + Docs.page("recovery.md");
 
-    /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait.
+    /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait, and
+    /// no write is checked.
     ///
     /// @param noReport the line that scripts match in a pipe. It names the setting if the launcher makes no plans
     String sound(String noReport, boolean makesPlans) {
         if (terminal.isPipe()) {
             return noReport;
         }
-        String verdict = "there is a leader, so the quorum needs no recovery\n";
+        String verdict = """
+                there is a leader, so the quorum needs no recovery
+                if writes hang, run 'consul-launcher status'
+                """;
         return makesPlans ? verdict : verdict + noReport;
     }
 

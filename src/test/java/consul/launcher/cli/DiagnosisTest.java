@@ -154,12 +154,13 @@ final class DiagnosisTest {
     }
 
     @Test
-    void aSoundRecoveryStatusBeginsWithTheLeader() throws IOException {
+    void aSoundRecoveryStatusBeginsWithTheLeaderAndClaimsNothingAboutWrites() throws IOException {
         line.useTerminal(home, 80);
 
         assertEquals(0, run("recovery status"));
 
-        assertTrue(said().startsWith(NO_RECOVERY + "\ndata directory"), this::said);
+        String ifWritesHang = "if writes hang, run 'consul-launcher status'\n";
+        assertTrue(said().startsWith(NO_RECOVERY + ifWritesHang + "\ndata directory"), this::said);
     }
 
     @Test
