@@ -57,6 +57,11 @@ public sealed interface ApiAnswer<T> {
         return this instanceof Refused<T> refused && refused.status() == httpStatus;
     }
 
+    /// Consul's own words for a request that has failed in it; empty for any other outcome.
+    default Optional<String> errorText() {
+        return this instanceof Refused(int status, String text) && status == 500 ? Optional.of(text) : Optional.empty();
+    }
+
     /// Whether the agent has refused the connection because of its [ConnectionLimit].
     default boolean exceedsConnectionLimit() {
         return isRefusedWith(429) && describe().contains(ConnectionLimit.REFUSAL);

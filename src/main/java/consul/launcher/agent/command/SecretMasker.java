@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /// since it doesn't check whether Consul would read an argument as a flag.
 public final class SecretMasker {
 
-    private static final String HIDDEN = "***";
+    static final String HIDDEN = "***";
 
     private static final String SECRET = "(?:secret|token|passw|credential)";
 
@@ -118,7 +118,7 @@ public final class SecretMasker {
         return shown;
     }
 
-    private static String inside(String word) {
+    static String inside(String word) {
         String shown = word;
         for (Pattern secret : INSIDE) {
             shown = secret.matcher(shown).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));

@@ -26,16 +26,17 @@ public record RejoinByNameTask(ConsulClient agent, List<String> names, DoubleSup
         // Sorted, so that the same outcome is the same line of the log.
         Set<String> outcomes = new TreeSet<>();
         inTurn.stream().limit(JoinPolicy.MAX_JOINS).forEach(name -> outcomes.add(join(name)));
-        step.info("no server in sight: " + String.join("; ", outcomes));
+        step.info(JoinFailure.kind(outcomes), "no server in sight: " + String.join("; ", outcomes));
         return RejoinTask.nextRound(step, chance);
     }
 
     /// Returns the outcome, for the log.
     private String join(String name) {
-        return switch (agent.join(Addresses.bracketed(name))) {
+        ApiAnswer<String> answer = agent.join(Addresses.bracketed(name));
+        return switch (answer) {
             case ApiAnswer.Ok<String> _ -> "joined " + name;
             case ApiAnswer.Denied(String rule) -> "can't join " + name + ", since the token needs " + rule;
-            default -> "can't join " + name;
+            default -> "can't join " + name + JoinFailure.reason(answer);
         };
     }
 }

@@ -33,12 +33,12 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
 
     /// The result of one round, for the log.
     ///
-    /// @param failed for each instance its cause, as the end of a sentence; empty where the join itself has failed
+    /// @param failed for each instance its cause, as the end of a sentence
     private record Outcome(Set<String> joined, Map<String, String> failed) {
 
         /// The same for rounds that fail alike, although each round picks other instances.
         String kind() {
-            return joined.isEmpty() ? new TreeSet<>(failed.values()).toString() : text();
+            return joined.isEmpty() ? JoinFailure.kind(failed.values()) : text();
         }
 
         String text() {
@@ -92,10 +92,12 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
                 continue;
             }
             // The gossip port is assumed to be the same in the whole cluster.
-            switch (agent.join(Member.hostAndPort(address, self.agent().member().port()))) {
+            ApiAnswer<String> answer =
+                    agent.join(Member.hostAndPort(address, self.agent().member().port()));
+            switch (answer) {
                 case ApiAnswer.Ok<String> _ -> joined.add(name);
                 case ApiAnswer.Denied(String rule) -> failed.put(name, ", needs " + rule);
-                default -> failed.put(name, "");
+                default -> failed.put(name, JoinFailure.reason(answer));
             }
         }
         return new Outcome(joined, failed);

@@ -20,6 +20,7 @@ import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
 import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
 import consul.launcher.watch.health.AgentProfile;
@@ -295,6 +296,26 @@ final class RejoinTaskTest {
     private void poll(boolean leader, Duration later) {
         pass(later);
         rejoin.poll(leader ? "10.0.0.1:8300" : "");
+    }
+
+    @Test
+    void passesOnConsulsReasonOnce() {
+        instances = IntStream.range(20, 27)
+                .mapToObj(number -> instance("i-000000" + number, "10.0.0." + number, Ec2Instance.State.RUNNING))
+                .toList();
+        own.onAsked = question -> {
+            String path = question.replace("PUT ", "");
+            if (path.startsWith("/v1/agent/join/")) {
+                own.next.put(path, MockServers.reply(500, "Failed to join " + path + ":\n\twrong datacenter 'shop'"));
+            }
+        };
+
+        for (int minute = 0; minute < 4; minute++) {
+            pollForAMinute(false);
+        }
+
+        log.assertHas("8301: wrong datacenter 'shop'");
+        assertEquals(1, log.count("can't join yet"), log::toString);
     }
 
     @ParameterizedTest

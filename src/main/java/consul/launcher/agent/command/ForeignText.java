@@ -1,0 +1,52 @@
+package consul.launcher.agent.command;
+
+import java.util.regex.Pattern;
+
+/// Makes a text from Consul, from another agent or from a check fit for a message: one line of bounded length, without
+/// control characters. Whoever joins the cluster or answers a check can choose such a text.
+public final class ForeignText {
+
+    private static final int LONGEST = 300;
+
+    /// Bounds the work of masking. It is far above [#LONGEST], so that masking sees the whole of a secret that is
+    /// shown.
+    private static final int LONGEST_INPUT = 8192;
+
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]++");
+
+    /// Format characters can reverse the direction of the text behind them.
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
+
+    /// Secrets that only their form gives away.
+    private static final Pattern SECRET = Pattern.compile("""
+            (?xi)
+              -----BEGIN .*+                                      # a PEM block
+            | (?:bearer|basic) \\x20 \\S{8,}+                       # the value of an Authorization header
+            | (?<![\\w.-]) eyJ [\\w.-]++                            # a JSON web token
+            | \\p{XDigit}{8} (?:-\\p{XDigit}{4,12}){4}              # an ACL token
+            | (?<![\\p{Alnum}/+]) [\\p{Alnum}/+]{22,}+ =++          # a gossip key
+            | (?<!\\p{Alnum}) \\p{Alnum}{32,}+                      # either of them, as Secrets Manager generates it
+            """);
+
+    private ForeignText() {}
+
+    /// An error or a check's output, with secrets masked. It may mask too much, such as a node id.
+    public static String of(String text) {
+        String masked = SECRET.matcher(oneLine(text)).replaceAll(SecretMasker.HIDDEN);
+        return cut(SecretMasker.inside(masked), LONGEST);
+    }
+
+    /// The name of a node, a service or a check. It is no secret, even if it looks like one.
+    public static String ofName(String name) {
+        return cut(oneLine(name), LONGEST);
+    }
+
+    private static String oneLine(String text) {
+        String spaced = SPACE.matcher(cut(text, LONGEST_INPUT)).replaceAll(" ");
+        return CONTROL.matcher(spaced).replaceAll("").strip();
+    }
+
+    private static String cut(String text, int length) {
+        return text.length() > length ? text.substring(0, length) + "…" : text;
+    }
+}
