@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
@@ -31,6 +32,7 @@ final class QuorumPolicy {
     static final String CONFIRMING = "the time without a leader is not yet confirmed";
     static final String QUORUM_ANSWERS =
             "a majority of the voters is alive and answers: electing a leader is Consul's own task";
+    static final String NO_DATA = "no server in gossip holds raft state";
     static final String NO_LOCAL_DATA = "this server holds no raft state; the one that does decides";
 
     private interface Guard {
@@ -42,6 +44,7 @@ final class QuorumPolicy {
             QuorumPolicy::otherCluster,
             QuorumPolicy::leaderSeen,
             QuorumPolicy::quorumAnswers,
+            QuorumPolicy::nothingToRecover,
             QuorumPolicy::ownStateUnknown,
             QuorumPolicy::instancesUnknown,
             QuorumPolicy::identitiesDoubtful,
@@ -111,6 +114,19 @@ final class QuorumPolicy {
             }
         }
         return Optional.empty();
+    }
+
+    /// Where EC2 can't show further servers, those in gossip are all that count. If none of them has raft data, the
+    /// guards below would ask for settings, or for a `peers.json`, that recover nothing.
+    private Optional<Decision<RecoveryPlan>> nothingToRecover() {
+        boolean asksEc2 =
+                InstanceId.isOne(facts.instanceId()) && facts.settings().tag().isPresent();
+        boolean haveAllAnswered = facts.self().isPresent()
+                && facts.members().stream()
+                        .filter(Member::isServer)
+                        .allMatch(server -> facts.allAnswers().stream().anyMatch(answer -> answer.isFrom(server)));
+        boolean isEmpty = !asksEc2 && haveAllAnswered && facts.refusals().isEmpty() && withData.isEmpty();
+        return isEmpty ? notNeeded(NO_DATA, "") : Optional.empty();
     }
 
     private Optional<Decision<RecoveryPlan>> ownStateUnknown() {

@@ -79,6 +79,8 @@ class DecisionTableTest {
             a peers.json of a person                 | drill: peers.json STRAY                            | STRAY_PEERS_JSON
             one of ours                              | drill: peers.json OURS                             | recover
             no EC2 instance                          | drill: without instance                            | NO_INSTANCE_ID
+            no data and no tag, as at a first start  | c: blank c, without tag                            | NO_DATA
+            no data and no EC2 instance              | c: blank c, without instance                       | NO_DATA
             no tag configured                        | drill: without tag                                 | NO_TAG
             ACLs deny agent:read                     | abc: running a, running b, denied agent            | ACL_DENIED[agent = "read"]
             a dead one answers                       | drill: empty a                                     | CONTRADICTION[i-0000000a]

@@ -349,6 +349,7 @@ public final class Scene {
             case QuorumPolicy.LEADER -> "LEADER";
             case QuorumPolicy.CONFIRMING -> "CONFIRMING";
             case QuorumPolicy.QUORUM_ANSWERS -> "QUORUM_ANSWERS";
+            case QuorumPolicy.NO_DATA -> "NO_DATA";
             case QuorumPolicy.NO_LOCAL_DATA -> "NO_LOCAL_DATA";
             default -> RecoveryReporter.gist(decision);
         };
