@@ -114,7 +114,7 @@ final class AgentPlanner {
         advice.give(context, cluster, data, generated.secrets());
         advice.giveOnDerivedFlags(settings);
         advice.giveOnStandby(settings, /* leavesByDefault= */ false);
-        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
+        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, context.proc(), diagnostics)
                 .plan(data, generated.secrets(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
         Safeguards safeguards = agentSetup

@@ -81,7 +81,7 @@ final class GivenCommandPlanner {
         Identity identity = identity(newServer, new IdentityPlanner(cluster, agent, rule, problems));
         List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());
         MemoryPlanner.Room room = new MemoryPlanner(agent, cluster, discovery, diagnostics).plan(context.proc());
-        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, diagnostics)
+        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, context.proc(), diagnostics)
                 .plan(data, List.of(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
         Safeguards safeguards = agentSetup

@@ -10,6 +10,7 @@ import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Secret;
+import consul.launcher.host.container.Mounts;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.OwnInstance;
@@ -19,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gathers what the protections of a planned agent depend on. Warns of a server on Fargate, and of lifecycle hooks on a
-/// client.
-record ProtectionPlanner(AgentDefinition agent, Settings settings, Discovery discovery, Diagnostics diagnostics) {
+/// Gathers what the protections of a planned agent depend on. Warns of a server whose data ends with its container, and
+/// of lifecycle hooks on a client.
+record ProtectionPlanner(
+        AgentDefinition agent, Settings settings, Discovery discovery, Path proc, Diagnostics diagnostics) {
 
     /// Empty for an agent that is neither server nor client.
     ///
@@ -30,8 +32,8 @@ record ProtectionPlanner(AgentDefinition agent, Settings settings, Discovery dis
         if (!agent.isClusterMember()) {
             return Optional.empty();
         }
-        if (agent.isServer() && new OwnInstance(settings, identity).isFargate()) {
-            warnOfFargate();
+        if (agent.isServer()) {
+            warnOfLostData(data, new OwnInstance(settings, identity).isFargate());
         }
         if (!agent.isServer() && settings.hooks().areSet()) {
             diagnostics.warn("lifecycle hooks are completed for servers only: unset CONSUL_LAUNCH_HOOK and"
@@ -43,6 +45,16 @@ record ProtectionPlanner(AgentDefinition agent, Settings settings, Discovery dis
         var start = AgentSetup.Start.by(settings.container().mode());
         return Optional.of(
                 AgentSetup.of(settings, start, configuration, agent.role().orElseThrow(), discovery, data));
+    }
+
+    private void warnOfLostData(Path data, boolean isFargate) {
+        boolean isOnlyServer =
+                agent.clusterSize() == 1 || (agent.explicit().bootstrap().isPresent() && !agent.joins());
+        var volume = new DataVolumeCheck(Mounts.read(proc), settings.environment(), isFargate);
+        volume.warning(data, isOnlyServer).ifPresent(diagnostics::warn);
+        if (isFargate && !isOnlyServer) {
+            warnOfFargate();
+        }
     }
 
     /// On Fargate each task is a new server. A server that stops without leaving stays a voter, and never comes back.

@@ -1,0 +1,54 @@
+package consul.launcher.start.plan;
+
+import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.host.container.Mounts;
+import consul.launcher.host.container.Mounts.Mount;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Finds a server's data directory that ends with its container.
+///
+/// @param isTaskWithoutInstance as on Fargate
+record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWithoutInstance) {
+
+    /// The official image's `VOLUME`.
+    private static final Path VOLUME = Variables.CONSUL_DATA_DIR.defaultValue();
+
+    private static final String SECTION = "data-that-ends-with-the-container";
+
+    /// @param isOnlyServer otherwise a new server gets the data from the others, so it needs no volume
+    Optional<String> warning(Path data, boolean isOnlyServer) {
+        Optional<Mount> mount = mounts.holding(data.resolve("raft"));
+        boolean hasVolume = mounts.all().stream().anyMatch(each -> each.point().equals(VOLUME));
+        if (hasVolume && mount.filter(Mount::isContainerRoot).isPresent()) {
+            return Optional.of("the data directory " + data + " lies beside the volume " + VOLUME + ", so this server's"
+                    + " data ends with the container: save a snapshot, and then make " + VOLUME + " the data directory;"
+                    + " see " + Docs.runbook(SECTION));
+        }
+        if (!isOnlyServer || !endsWithTask(mount)) {
+            return Optional.empty();
+        }
+        String volume = isFargate() ? "an EFS volume" : "a volume";
+        return Optional.of("this is the only server, and its data in " + data + " ends with the container, so each"
+                + " deployment starts empty: save a snapshot, and then mount " + volume + " there, or run three"
+                + " servers; see " + Docs.runbook(SECTION));
+    }
+
+    private boolean endsWithTask(Optional<Mount> mount) {
+        if (isFargate()) {
+            // Of Fargate's volumes, only EFS is there again for the next task.
+            return mount.filter(found -> found.type().startsWith("nfs")).isEmpty();
+        }
+        boolean isTask = isTaskWithoutInstance || environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4);
+        return isTask
+                && mount.filter(found ->
+                                found.isAnonymousVolume() || (isTaskWithoutInstance && found.isContainerRoot()))
+                        .isPresent();
+    }
+
+    private boolean isFargate() {
+        return environment.value(Variables.AWS_EXECUTION_ENV).orElse("").endsWith("_FARGATE");
+    }
+}
