@@ -9,6 +9,7 @@ import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.SecretFiles;
 import consul.launcher.common.variable.Typo;
+import consul.launcher.common.variable.ValueType;
 import consul.launcher.common.variable.ValueType.Syntax;
 import consul.launcher.common.variable.Variable;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ record ValueWarnings(Environment environment) {
         List<String> warnings = new ArrayList<>();
         ofCleaning(variable, raw, text).ifPresent(warnings::add);
         Optional<Typo> typo = switch (syntax) {
-            case SINGLE -> Typo.find(text);
+            case SINGLE -> pemForPath(variable, text).or(() -> Typo.find(text));
             case WORDS -> inWords(text);
             case PRESENCE -> negation(text);
             case DOCUMENT -> Optional.empty();
@@ -97,6 +98,13 @@ record ValueWarnings(Environment environment) {
                 || part == Part.EC2_API
                 || part == Part.CONSUL_API
                 || variable.name().startsWith("AWS_");
+    }
+
+    private static Optional<Typo> pemForPath(Variable<?> variable, String text) {
+        if (!variable.type().equals(ValueType.PATH) || !text.contains("-----BEGIN")) {
+            return Optional.empty();
+        }
+        return Optional.of(new Typo("has PEM text, but takes a path", "put the text into a file, and give its path"));
     }
 
     private static Optional<Typo> inWords(String text) {
