@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.doctor.AgentExam;
@@ -8,6 +9,7 @@ import consul.launcher.cli.doctor.DataExam;
 import consul.launcher.cli.doctor.DiskExam;
 import consul.launcher.cli.doctor.DoctorReport;
 import consul.launcher.cli.doctor.Ec2Exam;
+import consul.launcher.cli.doctor.FormationExam;
 import consul.launcher.cli.doctor.MetadataExam;
 import consul.launcher.cli.doctor.PortExam;
 import consul.launcher.cli.doctor.ProtectionExam;
@@ -29,10 +31,12 @@ import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.PassedServers;
+import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
 import consul.launcher.watch.status.MissingVoters;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +46,10 @@ import java.util.Optional;
 /// which order.
 final class DoctorCommand {
 
+    /// Until then `doctor` may wait for a warning of Consul, so that it ends within a minute.
+    private static final Duration PATIENCE = Duration.ofSeconds(50);
+
+    private final Deadline deadline = new Deadline(PATIENCE);
     private final LauncherContext context;
     private final DoctorReport report;
 
@@ -97,8 +105,8 @@ final class DoctorCommand {
         var settingsExam = new SettingsExam(context, planned, checkedAgent, report);
         settingsExam.run();
         checkData(planned, identity, running);
-        settingsExam.reportWarnings();
         RunningSetup setup = setupOf(words, planned, identity);
+        settingsExam.reportWarnings(setup.agent().start() == AgentSetup.Start.FOREIGN);
         var protections = new ProtectionExam(setup, report);
         Ec2Exam ec2 = new Ec2Exam(settings, identity, report);
         ec2.run();
@@ -121,7 +129,8 @@ final class DoctorCommand {
                         settings,
                         role,
                         new DiagnosisSurvey(context, role)::take,
-                        ec2.tagged(),
+                        agent -> new FormationExam(agent, new FormationSurvey(context)::take, deadline, report),
+                        ec2,
                         protections,
                         catalog,
                         write,

@@ -19,8 +19,10 @@ import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
+import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.FaultFile;
+import consul.launcher.watch.status.MissingVoters;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -69,10 +71,18 @@ final class RecoveryConsole {
             boolean isWatched = whyUnwatched().isEmpty();
             boolean makesPlans = isWatched
                     && (report.isPresent() || context.settings().recovery().mode() != RecoveryMode.OFF);
-            outage.ifPresent(answers -> context.print(text.outage(survey.in(answers), report, makesPlans)));
+            outage.ifPresent(answers -> context.print(withoutLeader(survey.in(answers), report, makesPlans)));
             print(report.isEmpty() && isWatched ? withoutReport(leader, makesPlans) : describe(report));
             return print("\n" + status.directory(text::peersFile) + snapshots());
         });
+    }
+
+    private String withoutLeader(Optional<MissingVoters> voters, Optional<OutageReport> report, boolean makesPlans) {
+        Optional<FormationFacts> first = Optional.empty();
+        if (voters.isEmpty()) {
+            first = new FormationSurvey(context).take().toOptional().orElse(Optional.empty());
+        }
+        return first.flatMap(text::firstStart).orElseGet(() -> text.outage(voters, report, makesPlans));
     }
 
     private String withoutReport(Leader leader, boolean makesPlans) throws IOException {

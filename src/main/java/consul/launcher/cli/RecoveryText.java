@@ -5,8 +5,12 @@ import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.recovery.OutageReport;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.watch.formation.FormationCause;
+import consul.launcher.watch.formation.FormationFacts;
+import consul.launcher.watch.formation.FormationRule;
 import consul.launcher.watch.status.MissingVoters;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,6 +24,9 @@ record RecoveryText(Terminal terminal) {
 
     private static final String IF_UNWATCHED =
             "ask on a server whose launcher watches the quorum. If there is none, see " + Docs.page("recovery.md");
+
+    private static final String NEVER_LED =
+            "this cluster never had a leader, as far as gossip shows, so there is nothing to recover here";
 
     /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait, and
     /// no write is checked.
@@ -56,6 +63,21 @@ record RecoveryText(Terminal terminal) {
                 voters.map(MissingVoters::describe).orElse("this agent knows none, and can't name a missing voter");
         String step =
                 isWatched ? nextStep(voters.isPresent(), report) : afterFirstStep(voters.isPresent(), IF_UNWATCHED);
+        return noLeader(what, step);
+    }
+
+    /// The first lines for an agent that has never had a leader; empty if nothing more is known. With a tag, the
+    /// operator's report says whether there was an earlier cluster, since it asks EC2.
+    Optional<String> firstStart(FormationFacts facts) {
+        Optional<Problem> cause = new FormationRule(facts).cause().map(FormationCause::problem);
+        if (facts.self().isServer() && facts.cluster() == FormationFacts.Cluster.NEW && !facts.joinsByTag()) {
+            String what = NEVER_LED + cause.map(found -> "; " + found.what()).orElse("");
+            return Optional.of(noLeader(what, cause.map(Problem::remedy).orElse("run 'consul-launcher doctor'")));
+        }
+        return cause.map(found -> noLeader(found.what(), found.remedy()));
+    }
+
+    private String noLeader(String what, String step) {
         return terminal.row().cell("no leader:", 0, Tone.BAD).finding(what, step) + "\n";
     }
 

@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.agent.api.Deadline;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.time.Durations;
 import consul.launcher.host.process.ExecCommand;
@@ -78,13 +79,18 @@ final class WaitCommand implements Callable<Integer> {
     private void awaitReadiness() {
         ReadyCommand ready = new ReadyCommand(context);
         ConsulApiSettings settings = ReadyCommand.settings(context.settings());
-        long deadline = System.nanoTime() + timeout.toNanos();
+        var deadline = new Deadline(timeout);
+        var formation = new FormationWatch(context, deadline);
         Optional<String> problem = ready.problem(settings, TOKEN_PATIENCE);
         while (problem.isPresent()) {
-            Duration left = Duration.ofNanos(deadline - System.nanoTime());
+            formation.poll();
+            Duration left = deadline.left();
             if (!left.isPositive()) {
+                String cause =
+                        formation.latest().map(found -> ": " + found.line()).orElse("");
                 throw new LaunchException(
-                        LaunchException.FAILED, "not ready after " + timeout.toSeconds() + " s: " + problem.get());
+                        LaunchException.FAILED,
+                        "not ready after " + timeout.toSeconds() + " s: " + problem.get() + cause);
             }
             sleep(left.compareTo(PAUSE) < 0 ? left : PAUSE);
             problem = ready.problem(settings, TOKEN_PATIENCE);

@@ -245,6 +245,10 @@ final class PollLoop {
         if (agent.profile().isServer()) {
             deadVoters.poll(seen);
         }
+        agent.reporting()
+                .formation()
+                .ifPresent(formation -> attempt(
+                        () -> formation.poll(seen.hasLeader(), agent.clock().instant())));
         access.poll(seen, readiness.isReady());
         if (access.isOwnAgent()) {
             tracker.update(seen);

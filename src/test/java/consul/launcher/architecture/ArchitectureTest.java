@@ -48,6 +48,7 @@ final class ArchitectureTest {
             "agent.api",
             "watch.health",
             "watch.catalog",
+            "watch.formation",
             "watch.protection",
             "watch.status",
             "watch.dispatch",
@@ -133,7 +134,7 @@ final class ArchitectureTest {
     void givesPoliciesNoClockClientOrFile() {
         noClasses()
                 .that()
-                .haveNameMatching(".*(Policy|WakeRule|Readiness|HealthCheck)")
+                .haveNameMatching(".*(Policy|WakeRule|FormationRule|Readiness|HealthCheck)")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(".*(Client|Observer|Agents|SnapshotStore|Files|InstantSource|\\.Log)")

@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,7 +107,35 @@ final class DiagnosisTest {
         boolean works = condition == AgentCondition.WORKING;
         String reason = condition.text().split(": ", -1)[0];
         assertEquals(!works, said().lines().anyMatch(row -> row.matches(".*\\Q" + reason + "\\E: \\w.*")), this::said);
-        assertEquals(works, said().contains("nothing to do"), this::said);
+        assertEquals(works, !said().contains("see above"), this::said);
+    }
+
+    @Test
+    void oneServerInBootstrapModeMakesNoSurplusOfTheOthers() {
+        Map<String, String> tags = Map.of("id", own.id, "port", "8300", "role", "consul", "bootstrap", "1");
+        own.members = List.of(
+                new Member(own.name, own.ip, own.gossipPort, Member.Status.ALIVE, tags),
+                follower.as(Member.Status.ALIVE),
+                leader.as(Member.Status.ALIVE));
+        own.encryptsGossip = false;
+
+        assertEquals(0, run("doctor"), this::said);
+
+        assertFalse(said().contains("more are alive"), this::said);
+    }
+
+    @Test
+    void doctorShowsAFewCriticalChecksWithoutTheLaunchersOwn() {
+        Stream<String> services = Stream.of("a", "b", "c", "consul-snapshot", "d", "e", "f");
+        String check = """
+                "%1$s": {"CheckID": "%1$s", "ServiceID": "%1$s", "Notes": "", "Output": "dial tcp 127.0.0.1:80\\u001b"}""";
+        own.keys.put("/v1/agent/checks", services.map(check::formatted).collect(joining(",", "{", "}")));
+
+        assertEquals(0, run("doctor"), this::said);
+
+        assertEquals(5, line.out.count("localhost is the agent's own network"), this::said);
+        line.out.assertHas("1 more critical");
+        assertFalse(said().contains("consul-snapshot") || said().contains("\u001b"), this::said);
     }
 
     @Test

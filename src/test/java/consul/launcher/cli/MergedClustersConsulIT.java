@@ -29,7 +29,7 @@ final class MergedClustersConsulIT {
     private Path directory;
 
     @Test
-    void namesAServerWithARaftOfItsOwnAndTheMissingKey() {
+    void namesAServerWithARaftOfItsOwn() {
         try (LocalCluster cluster = LocalCluster.ofBuiltLauncher(directory, List.of(SUBNET.address(11)))) {
             LocalAgent own = form(cluster, SUBNET.address(11)).getFirst();
             LocalAgent other = form(cluster, SUBNET.address(12)).getFirst();
@@ -37,7 +37,11 @@ final class MergedClustersConsulIT {
 
             merge(own, other);
 
-            assertNamed(cluster, own, other.spec().id());
+            String ownData = "so each has formed a cluster with its own data";
+            String doctor = cluster.ask(own, "doctor").exits(1).stdout();
+            assertTrue(doctor.contains(ownData), doctor);
+            String status = cluster.ask(own, "status").stdout();
+            assertTrue(status.contains("another cluster (" + other.spec().id() + "): the servers "), status);
         }
     }
 

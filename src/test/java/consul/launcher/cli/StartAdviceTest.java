@@ -55,6 +55,59 @@ final class StartAdviceTest {
         assertEquals(warns, said.contains("DNS cache loses healthy instances"), said);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # where the data is | variable                      | servers | warning
+            container           | -                             | 1       | lies beside the volume /consul/data
+            container           | -                             | 3       | lies beside the volume /consul/data
+            host                | -                             | 1       |
+            named volume        | ECS_CONTAINER_METADATA_URI_V4 | 1       |
+            anonymous volume    | -                             | 1       |
+            anonymous volume    | ECS_CONTAINER_METADATA_URI_V4 | 1       | each deployment starts empty
+            anonymous volume    | ECS_CONTAINER_METADATA_URI_V4 | 3       |
+            named volume        | AWS_EXECUTION_ENV             | 1       | mount an EFS volume
+            efs                 | AWS_EXECUTION_ENV             | 1       |
+            """)
+    void warnsOfAServersDataThatEndsWithTheContainer(String place, String variable, int servers, String warning)
+            throws IOException {
+        Path data = home.toRealPath().resolve("data");
+        String mount = switch (place) {
+            case "named volume" -> "/volumes/consul/_data " + data + " rw - ext4";
+            case "anonymous volume" -> "/volumes/" + "0f".repeat(32) + "/_data " + data + " rw shared:1 - ext4";
+            case "efs" -> "/ " + data + " rw - nfs4";
+            default -> "/ /proc rw - proc";
+        };
+        write("proc/self/mountinfo", """
+                1 0 0:1 / / rw - %s root rw
+                2 1 8:1 /volumes/other/_data /consul/data rw - ext4 /dev/sda1 rw
+                3 1 8:1 %s /dev/sda1 rw
+                """.formatted(place.equals("host") ? "ext4" : "overlay", mount));
+        line.variables.put(variable, variable.startsWith("ECS") ? "http://127.0.0.1:9/v4" : "AWS_ECS_FARGATE");
+        line.variables.put("CONSUL_LEAVE", "always");
+
+        String said = plan("agent", "-server", "-bootstrap-expect=" + servers);
+
+        assertEquals(warning != null, said.contains("ends with the container"), said);
+        assertHas(said, warning == null ? "-bootstrap-expect" : warning);
+    }
+
+    @Test
+    void saysThatAVariableWithPemTextTakesAPath() {
+        line.variables.put("CONSUL_CACERT", "-----BEGIN CERTIFICATE-----\nMIIC\n-----END CERTIFICATE-----");
+
+        assertHas(plan("agent"), "CONSUL_CACERT has PEM text, but takes a path");
+    }
+
+    @Test
+    void doctorDoesNotSayThatARunningConsulWillNotStart() throws IOException {
+        Files.writeString(writePrivate("data/node-id"), "id");
+        write("proc/7/cmdline", "consul\0agent\0-data-dir=" + home.resolve("data") + "\0");
+
+        line.run(home, "", "doctor");
+
+        line.out.assertHas("can't be read by uid 54321, which matters only once the launcher starts this Consul");
+    }
+
     @Test
     void saysThatAServerOnTheHostsNetworkListensOnTheInstance() {
         assertHas(plan("agent", "-server"), "default: every interface of the instance");

@@ -56,6 +56,7 @@ public final class FakeAgent implements AutoCloseable {
     public volatile int gossipPort = 8301;
     public volatile boolean isServer = true;
     public volatile boolean down;
+    public volatile boolean encryptsGossip = true;
 
     public volatile String leader = "";
     public volatile String state = "Follower";
@@ -201,7 +202,8 @@ public final class FakeAgent implements AutoCloseable {
     }
 
     private String self() {
-        String stats = "\"serf_lan\": {\"members\": \"" + members.size() + "\"}";
+        String stats =
+                "\"serf_lan\": {\"members\": \"" + members.size() + "\", \"encrypted\": \"" + encryptsGossip + "\"}";
         if (isServer) {
             List<String> servers = new ArrayList<>();
             for (RaftServer one : configuration) {

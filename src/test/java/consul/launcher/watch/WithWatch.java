@@ -163,7 +163,8 @@ abstract class WithWatch {
                         operators,
                         () -> new ServerSearch(List.of(), List.of(), List.of()),
                         Optional.empty()),
-                new WatchedAgent.Reporting(features, _ -> {}, Optional.empty(), Optional.empty(), Optional.empty()),
+                new WatchedAgent.Reporting(
+                        features, _ -> {}, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
                 new WatchedAgent.Stopping(
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),

@@ -32,7 +32,7 @@ import okhttp3.Response;
 /// Sends requests to one agent, and turns each response or failure into an [ApiAnswer]. Safe for several threads.
 final class AgentTransport {
 
-    private static final int MAX_DOCUMENT_BYTES = 4 * 1024 * 1024;
+    static final int MAX_DOCUMENT_BYTES = 4 * 1024 * 1024;
     private static final int MAX_ERROR_CHARACTERS = 200;
 
     /// A JVM's first handshake can take longer than callers wait for a plain answer.

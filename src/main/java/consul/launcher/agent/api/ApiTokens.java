@@ -16,7 +16,7 @@ final class ApiTokens {
 
     /// The endpoints that an agent answers without a server, and that accept its `agent_recovery` token.
     private static final List<String> LOCAL_PATHS =
-            List.of("/v1/agent/self", "/v1/agent/members", "/v1/agent/join/", "/v1/agent/leave");
+            List.of("/v1/agent/self", "/v1/agent/members", "/v1/agent/join/", "/v1/agent/leave", AgentLog.PATH);
 
     private final Optional<String> recovery;
     private final Optional<String> strictRecovery;

@@ -48,6 +48,7 @@ public final class ConsulClient {
     private static final Duration SNAPSHOT_STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final ApiRequest LEADER = get("/v1/status/leader");
+    private static final ApiRequest PEERS = get("/v1/status/peers");
     static final ApiRequest SELF = get("/v1/agent/self").needing(AclRule.AGENT_READ);
     private static final ApiRequest LOCAL_SNAPSHOT = forSnapshot(get("/v1/snapshot?stale"));
     static final ApiRequest MEMBERS = get("/v1/agent/members").needing(AclRule.NODE_READ);
@@ -156,7 +157,12 @@ public final class ConsulClient {
 
     /// The raft addresses of the configuration's servers. A client agent asks a server for them.
     public ApiAnswer<List<String>> peers() {
-        return transport.list(get("/v1/status/peers"), Json::text);
+        return transport.list(PEERS, Json::text);
+    }
+
+    /// As above, for a caller that waits while a client tries one server after the other.
+    public ApiAnswer<List<String>> peers(Duration limit) {
+        return transport.list(PEERS.within(limit), Json::text);
     }
 
     /// The status of each of the agent's checks that the token may see, by the check's id.
@@ -233,9 +239,12 @@ public final class ConsulClient {
     /// The `agent_recovery` token already grants `agent` read and write, but the request of [#lacking] isn't sent with
     /// that token.
     private boolean needsPolicy(AclRule rule) {
-        boolean hasRecoveryToken =
-                security().managesAcls() && security().recoveryToken().isPresent();
-        return !hasRecoveryToken || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
+        return !hasRecoveryToken() || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
+    }
+
+    /// Whether the launcher has given the agent an `agent_recovery` token, which works without a server.
+    public boolean hasRecoveryToken() {
+        return security().managesAcls() && security().recoveryToken().isPresent();
     }
 
     /// Whether ACLs may leave somebody out of [#members]. Consul doesn't say so before 1.11, or without a token, so the

@@ -54,6 +54,16 @@ public record Member(String name, String address, int port, Status status, Map<S
         return isServer() && status == Status.ALIVE;
     }
 
+    /// Whether a server has `-bootstrap`, or `-bootstrap-expect=1`.
+    public boolean isInBootstrapMode() {
+        return tags.containsKey("bootstrap");
+    }
+
+    /// Whether a server has a certificate authority for RPC. It may accept plain RPC all the same.
+    public boolean usesTls() {
+        return tags.containsKey("use_tls");
+    }
+
     /// A server's `-bootstrap-expect`; 0 for a server that can only join a cluster. Consul turns the value 1 into the
     /// tag `bootstrap`.
     public int expectedServers() {
@@ -80,6 +90,14 @@ public record Member(String name, String address, int port, Status status, Map<S
     /// `ip:port` of a server's raft: the member's address and its tag `port`. A client has no such tag.
     public String raftAddress() {
         return hostAndPort(address, tags.getOrDefault("port", ""));
+    }
+
+    /// A server's port for RPC and raft; empty for a client.
+    public Optional<Integer> rpcPort() {
+        return Optional.ofNullable(tags.get("port"))
+                .filter(port -> port.matches("[0-9]{1,5}"))
+                .map(Integer::parseInt)
+                .filter(port -> port <= 65_535);
     }
 
     public static String hostAndPort(String host, Object port) {

@@ -22,7 +22,7 @@ public record RestoreService(ConsulClient agent) {
     /// once a second.
     public static final Duration DELAY = Duration.ofSeconds(3);
 
-    private static final String SERVICE = "consul-restore";
+    static final String SERVICE = "consul-restore";
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     /// Every agent sends this key with its node metadata. Until it does, the catalog has only what the leader

@@ -27,7 +27,8 @@ public record AgentDiagnosis(
 
     private static final String IF_NO_LEADER = "if 'consul members' lists no other server, this agent hasn't joined:"
             + " check that it has the servers' gossip key (CONSUL_ENCRYPT), and check the tag and the security group"
-            + " (TCP 8300, TCP and UDP 8301). Otherwise run 'consul-launcher recovery status' on a server";
+            + " (TCP 8300, TCP and UDP 8301). Otherwise run 'consul-launcher recovery status' on a server."
+            + " Consul's log may name the cause";
 
     private static final String IF_OUT_OF_REACH = "see whether 'consul members' shows the leader alive (gossip key, TCP"
             + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
@@ -43,6 +44,11 @@ public record AgentDiagnosis(
 
     boolean isRefused() {
         return condition == AgentCondition.LOCKED_OUT || condition == AgentCondition.SERVERS_REPLACED;
+    }
+
+    /// False if the agent names a leader, or its condition belongs to an outage.
+    boolean mayBeFirstStart() {
+        return !patient.hasLeader() && condition != AgentCondition.SERVERS_REPLACED;
     }
 
     boolean reachesLeader() {

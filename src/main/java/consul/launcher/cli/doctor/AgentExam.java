@@ -3,6 +3,7 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.ServerAnswers;
@@ -17,7 +18,6 @@ import consul.launcher.common.time.SteadyClock;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
@@ -37,13 +37,15 @@ import java.util.function.Supplier;
 
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
 ///
-/// @param tagged EC2's list of the instances with the servers' tag
+/// @param beginFormation begins to look for why an agent has never had a leader
+/// @param ec2 has listed the instances with the servers' tag
 /// @param begunWrite see [WriteExam#begin]
 public record AgentExam(
         Settings settings,
         AgentRole role,
         Function<ConsulClient, AgentDiagnosis> diagnose,
-        DescribeInstancesResult tagged,
+        Function<ConsulClient, FormationExam> beginFormation,
+        Ec2Exam ec2,
         ProtectionExam protections,
         CatalogExam catalog,
         Optional<WriteExam> begunWrite,
@@ -75,9 +77,10 @@ public record AgentExam(
     }
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
+        FormationExam formation = beginFormation.apply(agent);
         AgentDiagnosis diagnosis = diagnose.apply(agent);
         if (!diagnosis.answers()) {
-            report.problem("agent", diagnosis.problem());
+            report.problem("agent", whyUnsigned(diagnosis, agents).orElseGet(diagnosis::problem));
             report.skipped("leader", "not known without the agent");
             return;
         }
@@ -88,9 +91,11 @@ public record AgentExam(
             return;
         }
         Optional<ServerAnswers> answers = role == AgentRole.SERVER ? Optional.of(askServers(agent)) : Optional.empty();
-        answers.ifPresent(found -> checkForeignServers(new ForeignServers(agent, found, new Deadline(TIMEOUT))));
+        if (!servers.checkBootstrapMode(agent)) {
+            answers.ifPresent(found -> checkForeignServers(new ForeignServers(agent, found, new Deadline(TIMEOUT))));
+        }
         if (!diagnosis.reachesLeader()) {
-            reportMissingLeader(diagnosis, servers);
+            reportMissingLeader(diagnosis, servers, formation);
             protections.recoveryIsUnknown(Protections.RECOVERY_IN_OUTAGE);
             return;
         }
@@ -109,7 +114,7 @@ public record AgentExam(
             return;
         }
         Supplier<ApiAnswer<Observation>> recoveryBlockers = () ->
-                new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(() -> tagged);
+                new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(ec2::tagged);
         new ClusterExam(agent, recoveryBlockers, protections, report).run(role, settings);
         if (agents.size() == 1) {
             checkAutopilot(agent, agents.getFirst());
@@ -117,6 +122,16 @@ public record AgentExam(
             checkDnsCache(agent, ExplicitSettings.of(agents.getFirst()));
         }
         checkCatalog(agent, arguments);
+        new ChecksExam(report).run(CriticalChecks.ask(agent), report.isUnchecked(CatalogExam.TOPIC));
+    }
+
+    /// Empty unless the agent is a client that waits for its certificate.
+    private Optional<Problem> whyUnsigned(AgentDiagnosis diagnosis, List<List<String>> agents) {
+        if (diagnosis.condition() != AgentCondition.CLIENT_CLOSED || agents.size() != 1) {
+            return Optional.empty();
+        }
+        var client = ExplicitSettings.of(agents.getFirst());
+        return new AutoEncryptExam(client, ec2.otherAddresses().orElse(List.of())).find();
     }
 
     private Path dataDirectory(List<String> arguments) {
@@ -138,7 +153,7 @@ public record AgentExam(
         Optional<String> found = foreign.describe();
         if (found.isPresent()) {
             report.problem("servers", found.get(), runbook);
-        } else if (foreign.hasSurplus() && foreign.lacksGossipKey()) {
+        } else if (foreign.exceedsAdvertisedSize() && foreign.lacksGossipKey()) {
             report.warning(
                     "servers",
                     "more are alive than the cluster expects, and no gossip key (CONSUL_ENCRYPT) keeps another"
@@ -155,7 +170,14 @@ public record AgentExam(
         }
     }
 
-    private void reportMissingLeader(AgentDiagnosis diagnosis, ServersExam servers) {
+    private void reportMissingLeader(AgentDiagnosis diagnosis, ServersExam servers, FormationExam formation) {
+        if (diagnosis.mayBeFirstStart() && !report.hasProblem("leader")) {
+            Optional<Problem> cause = formation.find(ec2.otherAddresses());
+            if (cause.isPresent()) {
+                report.problem("leader", cause.get());
+                return;
+            }
+        }
         boolean hasOwnCause = diagnosis.isRefused() || diagnosis.condition() == AgentCondition.CUT_OFF;
         if (role == AgentRole.CLIENT && !hasOwnCause && servers.areAllLost() && !protections.isRejoinOn()) {
             report.problem("leader", Protections.LOST_CLIENT);

@@ -16,7 +16,7 @@ record AutopilotExam(ConsulClient agent, DoctorReport report) {
     void run(int size, ExplicitSettings explicit) {
         ApiAnswer<Long> answer = agent.minQuorum();
         if (!(answer instanceof ApiAnswer.Ok(Long actual))) {
-            report.skipped(TOPIC, "min_quorum can't be read: " + answer.describe());
+            report.unchecked(TOPIC, "min_quorum can't be read: " + answer.describe());
             return;
         }
         int wanted = Math.min(size, explicit.minQuorum().orElse(size));

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// a supervising launcher has seen it last, this check watches it.
 public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleeper, DoctorReport report) {
 
-    private static final String TOPIC = "catalog";
+    static final String TOPIC = "catalog";
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     void run(Supplier<ApiAnswer<CatalogObservation>> probe) {
@@ -47,7 +47,7 @@ public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleep
     private Optional<CatalogObservation> observe(Supplier<ApiAnswer<CatalogObservation>> probe) {
         ApiAnswer<CatalogObservation> answer = probe.get();
         if (!(answer instanceof ApiAnswer.Ok)) {
-            report.skipped(TOPIC, "not known: " + answer.describe());
+            report.unchecked(TOPIC, "not known: " + answer.describe());
         }
         return answer.toOptional();
     }

@@ -62,7 +62,7 @@ record ClusterExam(
             protections.add(Prerequisite.TOKENS.holdsWithout(problems, ""));
             return !problems.isEmpty();
         }
-        report.skipped("acl", "the tokens can't be checked: " + answer.describe());
+        report.unchecked("acl", "the tokens can't be checked: " + answer.describe());
         return false;
     }
 
@@ -81,6 +81,8 @@ record ClusterExam(
             report.problem("token", ApiFeature.withUnknownToken(features), ApiFeature.REMEDY);
         } else {
             report.skipped("token", "its ACL rules can't be checked: " + answer.describe());
+            // The word "token" would put the state "ok" into the verdict.
+            report.nameAsUnchecked("ACL rules");
         }
     }
 

@@ -20,6 +20,7 @@ public final class DoctorReport {
     private final Terminal terminal;
     private final Set<String> withProblem = new LinkedHashSet<>();
     private final Set<String> withWarning = new LinkedHashSet<>();
+    private final Set<String> unchecked = new LinkedHashSet<>();
 
     public DoctorReport(LauncherContext context) {
         this.context = context;
@@ -30,8 +31,20 @@ public final class DoctorReport {
         print(topic, "ok", Tone.GOOD, seen, "");
     }
 
+    /// A row for what is off, or doesn't apply.
     public void skipped(String topic, String why) {
         print(topic, "-", Tone.FAINT, why, "");
+    }
+
+    /// A row for a check that applies, but couldn't be made. A verdict that passes names its topic.
+    void unchecked(String topic, String why) {
+        nameAsUnchecked(topic);
+        skipped(topic, why);
+    }
+
+    /// For what another row has explained.
+    void nameAsUnchecked(String subject) {
+        unchecked.add(subject);
     }
 
     public void warning(String topic, String seen) {
@@ -67,12 +80,13 @@ public final class DoctorReport {
 
     /// Prints the last line. It has none of the rows' state words, since scripts search for those and count them.
     public void verdict() {
+        String gaps = unchecked.isEmpty() ? "" : "; not checked: " + String.join(", ", unchecked);
         if (!withProblem.isEmpty()) {
             printVerdict("failed, see above: " + String.join(", ", withProblem), Tone.BAD);
         } else if (!withWarning.isEmpty()) {
-            printVerdict("passed, but see above: " + String.join(", ", withWarning), Tone.WARNING);
+            printVerdict("passed, but see above: " + String.join(", ", withWarning) + gaps, Tone.WARNING);
         } else {
-            printVerdict("passed, nothing to do", Tone.GOOD);
+            printVerdict(gaps.isEmpty() ? "passed, nothing to do" : "passed" + gaps, Tone.GOOD);
         }
     }
 
@@ -90,6 +104,10 @@ public final class DoctorReport {
         return withProblem.contains(topic);
     }
 
+    boolean isUnchecked(String topic) {
+        return unchecked.contains(topic);
+    }
+
     boolean isPipe() {
         return terminal.isPipe();
     }
@@ -105,6 +123,6 @@ public final class DoctorReport {
     }
 
     private static String shown(String text) {
-        return UrlMasker.inText(text).replaceAll("\\s+", " ");
+        return UrlMasker.inText(text).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "");
     }
 }

@@ -17,6 +17,7 @@ import consul.launcher.operator.blockers.BlockingInstances;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.join.TagSearch;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,8 +65,20 @@ public final class Ec2Exam {
     }
 
     /// The instances with the tag, as [#run] has found them.
-    public DescribeInstancesResult tagged() {
+    DescribeInstancesResult tagged() {
         return tagged;
+    }
+
+    /// The addresses of the other running instances with the tag; empty if EC2 hasn't listed them.
+    Optional<List<String>> otherAddresses() {
+        if (!(tagged instanceof DescribeInstancesResult.Instances found)) {
+            return Optional.empty();
+        }
+        return Optional.of(found.all().stream()
+                .filter(instance -> instance.state() == State.RUNNING)
+                .filter(instance -> !identity.instanceId().equals(Optional.of(instance.id())))
+                .flatMap(instance -> instance.primaryAddress().stream())
+                .toList());
     }
 
     /// Whether the search by tag worked in [#run]; empty if EC2 wasn't asked.

@@ -1,8 +1,11 @@
 package consul.launcher.cli.doctor;
 
+import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.tls.ServedCertificate;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.watch.formation.FormationRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,16 @@ record ServersExam(List<Member> servers, DoctorReport report) {
     /// Whether the agent has known servers, and none of them is alive.
     boolean areAllLost() {
         return !servers.isEmpty() && aliveServers().isEmpty();
+    }
+
+    /// Reports several servers in bootstrap mode that don't share their data.
+    ///
+    /// @return whether there are such servers
+    boolean checkBootstrapMode(ConsulClient agent) {
+        Optional<Problem> found =
+                FormationRule.separateBootstraps(servers, () -> agent.peers().toOptional());
+        found.ifPresent(problem -> report.problem("servers", problem));
+        return found.isPresent();
     }
 
     /// Reports if fewer servers are alive than the cluster expects.
@@ -51,11 +64,9 @@ record ServersExam(List<Member> servers, DoctorReport report) {
     }
 
     private static boolean hasExpired(Member server, Instant now) {
-        String port = server.tags().getOrDefault("port", "");
-        if (!server.tags().containsKey("use_tls") || !port.matches("[0-9]{1,5}")) {
-            return false;
-        }
-        Optional<Instant> end = ServedCertificate.expiry(server.address(), Integer.parseInt(port));
+        Optional<Instant> end = server.rpcPort()
+                .filter(_ -> server.usesTls())
+                .flatMap(port -> ServedCertificate.at(server.address(), port).expiry());
         return end.filter(now::isAfter).isPresent();
     }
 

@@ -38,7 +38,7 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
                 warnOfDns();
             }
         } catch (IOException e) {
-            report.skipped(TOPIC, "their files can't be read: " + e.getMessage());
+            report.unchecked(TOPIC, "their files can't be read: " + e.getMessage());
         }
     }
 

@@ -4,6 +4,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.SettingsLayer;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
@@ -18,6 +19,8 @@ import java.util.Optional;
 /// @param running the arguments of the running agent, if that is the one to check
 public record SettingsExam(
         LauncherContext context, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
+
+    private static final String IF_LAUNCHED = ", which matters only once the launcher starts this Consul";
 
     public void run() {
         List<Problem> ofDirectories = new ArrayList<>();
@@ -42,17 +45,24 @@ public record SettingsExam(
                     .map(why -> "no mistake found for a " + role + "; files not fully checked: " + why)
                     .orElse("valid for a " + role);
             report.ok("settings", verdict);
+            ofConsul.obstacle().ifPresent(_ -> report.nameAsUnchecked("configuration files"));
         }
     }
 
     /// Reports the plan's warnings, except for those that [#run] calls problems.
-    public void reportWarnings() {
+    ///
+    /// @param isForeign whether another entry point has started the running agent, perhaps as another user than the
+    ///     launcher would
+    public void reportWarnings(boolean isForeign) {
         List<String> warnings = switch (planned) {
             case LaunchPlan plan -> new ArrayList<>(plan.diagnostics().warnings());
             case LaunchPlanResult.Refused refused -> new ArrayList<>(refused.details());
         };
         warnings.removeAll(planned.faults().stream().map(Problem::line).toList());
         warnings.removeAll(refusals().stream().map(Problem::line).toList());
+        if (isForeign) {
+            warnings.replaceAll(warning -> warning.replace(AgentAdvice.WONT_START, IF_LAUNCHED));
+        }
         warnings.forEach(warning -> report.warning("settings", warning));
     }
 

@@ -16,12 +16,13 @@ record StallExam(StallProbe probe, InstantSource clock, Sleeper sleeper, DoctorR
     void run() {
         ApiAnswer<Progress> answer = watch();
         if (!(answer instanceof ApiAnswer.Ok(Progress progress))) {
-            report.skipped(TOPIC, "not known: " + answer.describe());
+            report.unchecked(TOPIC, "not known: " + answer.describe());
             return;
         }
         switch (progress) {
             case STORING -> report.ok(TOPIC, "this server stores the leader's writes");
-            case RECEIVING, BEHIND -> report.skipped(TOPIC, "not checked until this server has its data and its vote");
+            case RECEIVING, BEHIND ->
+                report.unchecked(TOPIC, "not checked until this server has its data and its vote");
             case STALLED -> report.problem(TOPIC, StallProbe.problem());
         }
     }

@@ -44,7 +44,7 @@ public final class WriteExam {
         WriteResult result = early.works() ? early : probe.ask(leader);
         switch (result) {
             case WriteResult.Committed _ -> report.ok(TOPIC, "a write goes through raft");
-            case WriteResult.NotChecked write -> report.skipped(TOPIC, write.describe());
+            case WriteResult.NotChecked write -> report.unchecked(TOPIC, write.describe());
             case WriteResult.Late _ -> report.warning(TOPIC, "not known, since the leader has changed", "ask again");
             case WriteResult.NoLeader _ ->
                 report.problem(TOPIC, "the agent names no leader", "see " + Docs.runbook("no-leader"));

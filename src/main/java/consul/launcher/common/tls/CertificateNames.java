@@ -24,12 +24,17 @@ public final class CertificateNames {
                 .toList();
     }
 
+    static List<String> allOfServers(X509Certificate certificate) throws CertificateParsingException {
+        return of(certificate).stream()
+                .map(name -> name.replaceFirst("^\\*", "server"))
+                .filter(name -> name.startsWith("server."))
+                .toList();
+    }
+
     /// The name that only servers have, such as `server.dc1.consul`.
     public static String ofServers(X509Certificate certificate) throws TlsException {
         try {
-            return of(certificate).stream()
-                    .map(name -> name.replaceFirst("^\\*", "server"))
-                    .filter(name -> name.startsWith("server."))
+            return allOfServers(certificate).stream()
                     .findFirst()
                     .orElseThrow(
                             () -> new TlsException("the servers' certificate has no name that begins with 'server.'"));

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,7 +22,10 @@ import javax.net.ssl.X509TrustManager;
 
 /// The certificate that a server shows at its RPC port, which every agent may reach. Any certificate is accepted, since
 /// nothing is sent after the handshake.
-public final class ServedCertificate {
+///
+/// @param chain empty if the server doesn't answer with TLS
+/// @param connectionFailure why the server gave no answer at all; empty if it gave one
+public record ServedCertificate(List<X509Certificate> chain, Optional<String> connectionFailure) {
 
     private static final int TIMEOUT_MILLIS = 2000;
 
@@ -26,24 +33,50 @@ public final class ServedCertificate {
     /// Consul logs an error for any other handshake without one, and for a handshake that is broken off.
     private static final int TLS_WITHOUT_CLIENT_CERTIFICATE = 7;
 
-    private ServedCertificate() {}
-
-    /// The earliest expiry time in the server's certificate chain; empty if the server doesn't answer with TLS.
-    public static Optional<Instant> expiry(String host, int port) {
+    public static ServedCertificate at(String host, int port) {
         ChainRecorder recorder = new ChainRecorder();
+        boolean hasConnected = false;
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {recorder}, null);
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+            hasConnected = true;
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(TLS_WITHOUT_CLIENT_CERTIFICATE);
             handshake((SSLSocket) context.getSocketFactory().createSocket(socket, host, port, /* autoClose= */ true));
+        } catch (UnknownHostException e) {
+            return new ServedCertificate(List.of(), Optional.of("unknown host"));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            // The chain may have been received before the failure.
+            // The chain may have been received before the failure. A busy server shows nothing about its TLS.
+            if (!hasConnected || (e instanceof SocketTimeoutException && recorder.chain.isEmpty())) {
+                return new ServedCertificate(List.of(), Optional.of(String.valueOf(e.getMessage())));
+            }
         }
-        return recorder.chain.stream()
-                .map(link -> link.getNotAfter().toInstant())
-                .min(Comparator.naturalOrder());
+        return new ServedCertificate(recorder.chain, Optional.empty());
+    }
+
+    /// The earliest expiry time in the chain.
+    public Optional<Instant> expiry() {
+        return chain.stream().map(link -> link.getNotAfter().toInstant()).min(Comparator.naturalOrder());
+    }
+
+    /// The names that only servers have, such as `server.dc1.consul`; none if they can't be read.
+    public List<String> serverNames() {
+        try {
+            return chain.isEmpty() ? List.of() : CertificateNames.allOfServers(chain.getFirst());
+        } catch (CertificateParsingException e) {
+            return List.of();
+        }
+    }
+
+    /// Whether none of the authorities in a file vouches for the chain now. False if the file can't be read.
+    public boolean isForeignTo(Path authorities) {
+        try {
+            return TrustPath.allOf(chain, Pem.certificates(authorities), Instant.now())
+                    .isEmpty();
+        } catch (TlsException e) {
+            return false;
+        }
     }
 
     /// Waits for the server to close the connection, since the server would log a reset.

@@ -28,6 +28,9 @@ import java.util.function.Supplier;
 /// @param user the user that Consul runs as
 public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnostics) {
 
+    /// The effect of a file that Consul's user can't read.
+    public static final String WONT_START = ", so Consul won't start";
+
     /// What Consul opens in its data directory at the start.
     private static final List<String> DATA =
             List.of("node-id", "serf", "serf/local.snapshot", "serf/local.keyring", "services", "checks");
@@ -95,7 +98,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
     private void warnOfUnreadableFiles(Privileges.Dropped consul) {
         for (Path file : agent.explicit().files()) {
             Optional<String> refusal = consul.refusalToRead(file);
-            refusal.ifPresent(why -> diagnostics.warn(why + ", so Consul won't start: give it mode 0644"));
+            refusal.ifPresent(why -> diagnostics.warn(why + WONT_START + ": give it mode 0644"));
         }
     }
 
@@ -110,8 +113,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
             // Unlike Path.of, File takes any text.
             if (new File(file).isFile()) {
                 Optional<String> refusal = refusalToRead(Path.of(file));
-                refusal.ifPresent(
-                        why -> diagnostics.warn(why + ", so Consul won't start: give it to Consul's user (chown)"));
+                refusal.ifPresent(why -> diagnostics.warn(why + WONT_START + ": give it to Consul's user (chown)"));
             }
         }
     }
@@ -158,7 +160,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
         for (String name : names) {
             Optional<String> refusal = refusalToRead(data.resolve(name));
             if (refusal.isPresent()) {
-                diagnostics.warn(refusal.get() + ", so Consul won't start: give all of " + data
+                diagnostics.warn(refusal.get() + WONT_START + ": give all of " + data
                         + " to the user that it runs as ('chown -R')");
                 return;
             }

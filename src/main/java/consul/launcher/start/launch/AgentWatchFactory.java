@@ -3,6 +3,7 @@ package consul.launcher.start.launch;
 import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.command.AgentRole;
@@ -44,6 +45,8 @@ import consul.launcher.watch.dispatch.OperatorCommand;
 import consul.launcher.watch.dispatch.OperatorRoom;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.dispatch.ThrashingGuard;
+import consul.launcher.watch.formation.FormationPoll;
+import consul.launcher.watch.formation.FormationProbe;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
 import consul.launcher.watch.health.HealthFile;
@@ -122,7 +125,8 @@ final class AgentWatchFactory {
                 observations,
                 healthFile,
                 protections.flatMap(it -> statusLine(client, files, it)),
-                protections.map(it -> catalogPoll(client, it, clock)));
+                protections.map(it -> catalogPoll(client, it, clock)),
+                protections.map(_ -> formationPoll(client, profile, clock)));
         var stopping = new WatchedAgent.Stopping(
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 notices(identity),
@@ -208,6 +212,12 @@ final class AgentWatchFactory {
     private CatalogPoll catalogPoll(ConsulClient client, ProtectionTracker faults, SteadyClock clock) {
         var probe = new CatalogProbe(client, expectedNode());
         return new CatalogPoll(probe::observe, faults::add, clock.instant(), log);
+    }
+
+    private FormationPoll formationPoll(ConsulClient client, AgentProfile profile, SteadyClock clock) {
+        Optional<Integer> size = Optional.of(profile.expectedServers());
+        var probe = new FormationProbe(client, size, /* isSurelyNew= */ true, settings.environment());
+        return new FormationPoll(() -> Deadline.inBackground(probe::take), clock.instant(), log);
     }
 
     private OperatorCommand operatorCommand(ApiLocation location, Identity identity, SteadyClock clock) {

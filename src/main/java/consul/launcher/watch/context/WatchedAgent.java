@@ -11,6 +11,7 @@ import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.dispatch.ServerSearch;
+import consul.launcher.watch.formation.FormationPoll;
 import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
 import consul.launcher.watch.health.HealthFile;
@@ -51,12 +52,14 @@ public record WatchedAgent(
     /// @param healthFile empty for an agent that health checks don't ask about
     /// @param statusLine empty if no status line is logged
     /// @param catalog empty for an agent that is neither server nor client
+    /// @param formation likewise
     public record Reporting(
             Set<ApiFeature> features,
             Consumer<Observation> observations,
             Optional<HealthFile> healthFile,
             Optional<StatusLine> statusLine,
-            Optional<CatalogPoll> catalog) {}
+            Optional<CatalogPoll> catalog,
+            Optional<FormationPoll> formation) {}
 
     /// @param notices EC2's termination notices; empty if this isn't an EC2 instance
     /// @param temporaryDirectory Consul's `TMPDIR`

@@ -28,7 +28,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
     /// Longer than Consul takes to give up on an RPC, because one missed refusal makes the health check pass again.
     /// Consul retries for 7 s (`rpc_hold_timeout`) with pauses that double, and the last pause can be 28 s
     /// (`getWaitTime` in `agent/consul/rpc.go`).
-    private static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
+    public static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
 
     /// For a caller that knows nothing of the servers' instances.
     public ConditionProbe(AgentRole role, ConsulClient agent) {

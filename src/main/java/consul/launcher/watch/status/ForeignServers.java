@@ -7,6 +7,8 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.watch.formation.FormationRule;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,11 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
             return Optional.empty();
         }
         String found = "gossip has servers of another cluster (" + String.join(", ", names) + ")";
+        Optional<Problem> bootstraps = FormationRule.separateBootstraps(
+                answers.knownMembers(), () -> deadline.ask(agent::peers).join().toOptional());
+        if (bootstraps.isPresent()) {
+            return Optional.of(found + ": " + bootstraps.get().what());
+        }
         return Optional.of(
                 lacksGossipKey() ? found + ", and no gossip key (CONSUL_ENCRYPT) keeps the clusters apart" : found);
     }
@@ -71,8 +78,13 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
                 .toList();
     }
 
+    /// As [#hasSurplus], if a server advertises a size. `-bootstrap` lets one server begin a cluster of any size.
+    public boolean exceedsAdvertisedSize() {
+        return hasSurplus() && answers.byServer().keySet().stream().anyMatch(server -> server.expectedServers() > 1);
+    }
+
     /// Whether more servers are alive than the cluster expects.
-    public boolean hasSurplus() {
+    private boolean hasSurplus() {
         Set<Member> alive = answers.byServer().keySet();
         int size = alive.stream().mapToInt(Member::expectedServers).max().orElse(0);
         return size > 0 && alive.size() > size;

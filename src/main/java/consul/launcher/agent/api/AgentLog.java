@@ -1,0 +1,83 @@
+package consul.launcher.agent.api;
+
+import static consul.launcher.agent.api.ApiRequest.get;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.common.json.Json;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import okio.BufferedSource;
+
+/// The warnings and errors that an agent logs from now on: `/v1/agent/monitor`, which has no history.
+public record AgentLog(ConsulClient agent) {
+
+    static final String PATH = "/v1/agent/monitor";
+
+    private static final int LONGEST_LINE = 256 * 1024;
+
+    /// What an entry is about. Its logger and the names of its fields show that, whatever its words are.
+    public enum Subject {
+        /// A join of the datacenter's gossip pool, by Consul's own retries or by the API.
+        JOIN,
+        /// The search of a cloud auto-join.
+        DISCOVERY,
+        GOSSIP,
+        /// A health check, or the pool of all datacenters' servers.
+        UNRELATED,
+        OTHER
+    }
+
+    /// @param text the message, and the entry's error if it has one
+    public record Entry(Subject subject, String text) {
+
+        public static Entry of(String line) {
+            JsonNode json = Json.objectOrMissing(line);
+            String message = json.path("@message").asText("");
+            String error = json.path("error").asText("");
+            return new Entry(subjectOf(json, message), error.isEmpty() ? message : message + ": " + error);
+        }
+
+        private static Subject subjectOf(JsonNode json, String message) {
+            String module = json.path("@module").asText("");
+            String pool = json.path("cluster").asText("");
+            if (json.has("check") || module.endsWith(".wan") || pool.equals("WAN") || message.startsWith("(WAN)")) {
+                return Subject.UNRELATED;
+            }
+            if (json.has("number_of_nodes")) {
+                return Subject.JOIN;
+            }
+            if (pool.equals("LAN") && json.has("address")) {
+                return Subject.DISCOVERY;
+            }
+            return module.endsWith(".memberlist.lan") ? Subject.GOSSIP : Subject.OTHER;
+        }
+    }
+
+    /// The first entry that is wanted; empty if none comes in time.
+    public ApiAnswer<Optional<Entry>> await(Predicate<Entry> wanted, Duration limit) {
+        // In JSON each entry is one line.
+        ApiRequest request =
+                get(PATH + "?loglevel=warn&logjson").needing(AclRule.AGENT_READ).within(limit);
+        return agent.transport().send(request, response -> first(response.body().source(), wanted, limit));
+    }
+
+    private static Optional<Entry> first(BufferedSource log, Predicate<Entry> wanted, Duration limit)
+            throws IOException {
+        log.timeout().deadline(limit.toMillis(), TimeUnit.MILLISECONDS);
+        try {
+            while (true) {
+                Entry entry = Entry.of(log.readUtf8LineStrict(LONGEST_LINE));
+                if (wanted.test(entry)) {
+                    return Optional.of(entry);
+                }
+            }
+        } catch (InterruptedIOException | EOFException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package consul.launcher.cli;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.RunningSetup;
+import consul.launcher.watch.formation.FormationFacts;
+import consul.launcher.watch.formation.FormationProbe;
+import consul.launcher.watch.protection.AgentSetup;
+import java.util.Optional;
+
+/// Finds the [FormationFacts] for `doctor`, `wait` and `recovery status`.
+record FormationSurvey(LauncherContext context) {
+
+    /// Empty if this is no first start, as when the agent's health check has passed before.
+    ApiAnswer<Optional<FormationFacts>> take(ConsulClient agent) {
+        var health = new SavedHealth(context);
+        if (health.read().filter(saved -> saved.health().admitted()).isPresent()) {
+            return FormationProbe.NO_FIRST_START;
+        }
+        Optional<Integer> ownSize = RunningSetup.find(context)
+                .map(RunningSetup::agent)
+                .flatMap(AgentSetup::configuration)
+                .map(explicit -> explicit.expectedServers().orElse(0));
+        boolean isSupervised = health.published().isPresent();
+        return new FormationProbe(
+                        agent, ownSize, isSupervised, context.settings().environment())
+                .take();
+    }
+
+    /// As above, for the agent that the command refers to.
+    ApiAnswer<Optional<FormationFacts>> take() {
+        return new OutageSurvey(context).agent().map(this::take).orElse(FormationProbe.NO_FIRST_START);
+    }
+}

@@ -1,0 +1,120 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.Member;
+import consul.launcher.agent.command.ForeignText;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.JoinString;
+import consul.launcher.common.log.Docs;
+import consul.launcher.common.tls.ServedCertificate;
+import consul.launcher.common.variable.Problem;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// Says why no server has signed a client's certificate (`auto_encrypt`). Such a client has no API yet, so this looks
+/// at
+/// the certificate that the servers show, as the client does.
+///
+/// @param client the running client's settings
+/// @param tagged the addresses of the running instances with the tag
+record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
+
+    private static final String WAITS = "this client opens its API only when a server has signed its certificate, ";
+    private static final int MOST_SERVERS = 5;
+
+    /// What one server shows. One server that can sign is enough, so the first constant outweighs the others.
+    private enum Kind {
+        FITS,
+        DIFFERS,
+        UNREACHABLE
+    }
+
+    private record Finding(Kind kind, String fact, String step) {}
+
+    /// Empty for a client without `auto_encrypt`, and for one that depends on a search whose result isn't known.
+    Optional<Problem> find() {
+        if (!client.isOn("auto_encrypt.tls")) {
+            return Optional.empty();
+        }
+        List<ExplicitSettings.Setting> entries = client.retryJoin();
+        if (entries.isEmpty() && !client.has("-join", "start_join")) {
+            return Optional.of(new Problem(
+                    WAITS + "and it has nobody to join",
+                    "give -retry-join or CONSUL_RETRY_JOIN the servers' addresses"));
+        }
+        Stream<String> named = entries.stream()
+                .map(ExplicitSettings.Setting::value)
+                .filter(entry -> !JoinString.isOne(entry) && !entry.contains("{{"))
+                .map(AutoEncryptExam::hostOf);
+        List<CompletableFuture<Finding>> pending = Stream.concat(tagged.stream(), named)
+                .distinct()
+                .limit(MOST_SERVERS)
+                .map(host -> Deadline.inBackground(() -> ask(host)))
+                .toList();
+        return pending.stream()
+                .map(CompletableFuture::join)
+                .min(Comparator.comparing(Finding::kind))
+                .map(found -> new Problem(WAITS + found.fact(), found.step()));
+    }
+
+    /// Consul ignores the entry's port here, and takes the client's own `ports.server`.
+    private static String hostOf(String entry) {
+        boolean hasPort = entry.matches("(\\[.*]|[^:]*):[0-9]+");
+        return hasPort ? Member.host(entry) : entry.replaceAll("[\\[\\]]", "");
+    }
+
+    private Finding ask(String host) {
+        int port = client.port("server", 8300);
+        String place = ForeignText.ofName(Member.hostAndPort(host, port));
+        ServedCertificate served = ServedCertificate.at(host, port);
+        if (served.connectionFailure().isPresent()) {
+            return new Finding(
+                    Kind.UNREACHABLE,
+                    "and no server can be reached: " + place + ": "
+                            + ForeignText.of(served.connectionFailure().get()),
+                    "check that address, that a server runs there, and that TCP " + port + " is open");
+        }
+        // Since Consul 1.14, a server without a certificate of its own shows the one that it makes for cluster peering.
+        if (served.chain().isEmpty() || isOnlyForPeering(served.serverNames())) {
+            return new Finding(
+                    Kind.DIFFERS,
+                    "but the server at " + place + " has no TLS",
+                    "turn TLS on at the servers, or off at this client; see " + Docs.page("tls.md"));
+        }
+        return compare(served, place);
+    }
+
+    private static boolean isOnlyForPeering(List<String> names) {
+        return !names.isEmpty() && names.stream().allMatch(name -> name.contains(".peering."));
+    }
+
+    private Finding compare(ServedCertificate served, String place) {
+        String prefix = "server." + client.datacenter() + ".";
+        List<String> names = served.serverNames();
+        if (!names.isEmpty() && names.stream().noneMatch(name -> name.startsWith(prefix))) {
+            String datacenter = ForeignText.ofName(names.getFirst().split("\\.", -1)[1]);
+            return new Finding(
+                    Kind.DIFFERS,
+                    "but it is in datacenter " + client.datacenter() + ", and the server at " + place
+                            + " has a certificate for datacenter " + datacenter,
+                    "give this client -datacenter=" + datacenter + ", or let it join the servers of "
+                            + client.datacenter());
+        }
+        Optional<Path> authority = client.findUnderAnyName("ca_file").map(setting -> Path.of(setting.value()));
+        if (authority.isPresent() && served.isForeignTo(authority.get())) {
+            return new Finding(
+                    Kind.DIFFERS,
+                    "but its certificate authority doesn't vouch for the server at " + place,
+                    "give it the servers' CONSUL_TLS_CA, and check that their certificate hasn't expired");
+        }
+        return new Finding(
+                Kind.FITS,
+                "which the server at " + place + " hasn't done",
+                "run 'consul-launcher doctor' on a server, since it signs only with a leader. If that passes, this"
+                        + " client's log has Consul's reason");
+    }
+}

@@ -1,0 +1,182 @@
+package consul.launcher.cli.doctor;
+
+import consul.launcher.agent.api.AgentLog;
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.Member;
+import consul.launcher.agent.command.ForeignText;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.watch.formation.FormationCause;
+import consul.launcher.watch.formation.FormationFacts;
+import consul.launcher.watch.formation.FormationFacts.Cluster;
+import consul.launcher.watch.formation.FormationProbe;
+import consul.launcher.watch.formation.FormationRule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/// Says why an agent has never had a leader: by the [FormationRule], and in Consul's own words.
+public final class FormationExam {
+
+    private static final String TOPIC = "leader";
+
+    /// Enough for what Consul repeats often, such as an election, or a join by address.
+    private static final Duration WATCH = Duration.ofSeconds(5);
+
+    /// Go's words in each error of a connection that wasn't made.
+    private static final String NOT_CONNECTED = "dial tcp";
+
+    /// The ports of Consul that aren't for gossip.
+    private static final Pattern OTHER_PORT = Pattern.compile(":(8300|850[0-3]|8600)$");
+
+    private final ConsulClient agent;
+    private final Deadline deadline;
+    private final DoctorReport report;
+    private final CompletableFuture<ApiAnswer<Optional<FormationFacts>>> facts;
+
+    /// Begins to gather the facts, since a client's failing request takes as long here as in the other checks.
+    ///
+    /// @param deadline ends the wait for Consul's next attempt to join
+    public FormationExam(
+            ConsulClient agent,
+            Function<ConsulClient, ApiAnswer<Optional<FormationFacts>>> survey,
+            Deadline deadline,
+            DoctorReport report) {
+        this.agent = agent;
+        this.deadline = deadline;
+        this.report = report;
+        this.facts = Deadline.inBackground(() -> knowsLeader() ? FormationProbe.NO_FIRST_START : survey.apply(agent));
+    }
+
+    /// Empty if this is no first start, or nothing is known of the cause.
+    ///
+    /// @param otherTagged the addresses of the other running instances with the tag; empty if EC2 wasn't asked
+    Optional<Problem> find(Optional<List<String>> otherTagged) {
+        ApiAnswer<Optional<FormationFacts>> answer = facts.join();
+        if (answer instanceof ApiAnswer.Denied) {
+            report.unchecked(TOPIC, "the cause can't be looked for: " + answer.describe());
+        }
+        Optional<FormationFacts> found = answer.toOptional().orElse(Optional.empty());
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Problem> cause = explain(found.get(), otherTagged);
+        if (knowsLeader()) {
+            return Optional.of(new Problem("the agent had no leader until just now", "ask again"));
+        }
+        return cause.map(known -> new Problem("the agent knows no leader: " + known.what(), known.remedy()));
+    }
+
+    private Optional<Problem> explain(FormationFacts found, Optional<List<String>> otherTagged) {
+        Optional<FormationCause> cause = new FormationRule(found).cause();
+        Optional<Problem> known = cause.map(FormationCause::problem);
+        boolean isComplete = cause.isPresent()
+                && (!cause.get().awaitsOthers() || !found.unreachable().isEmpty());
+        if (isComplete) {
+            return known;
+        }
+        if (found.failedRequest().isPresent()) {
+            var refused = new Problem(
+                    "this client's requests to its servers (" + places(found) + ") fail",
+                    "correct what Consul names; the servers' log may say more");
+            return Optional.of(withReason(refused, found.failedRequest().get()));
+        }
+        Optional<String> warning = awaitWarning(found, needsLongWatch(found, known.isPresent(), otherTagged));
+        if (warning.isEmpty()) {
+            return known.or(() -> ofLeaderlessServers(found));
+        }
+        return Optional.of(withReason(beforeWarning(found, known, warning.get()), warning.get()));
+    }
+
+    /// Consul repeats a join only until its first success, and by default only every 30 s. It repeats the question with
+    /// which a bootstrap begins less and less often.
+    private static boolean needsLongWatch(FormationFacts found, boolean hasCause, Optional<List<String>> otherTagged) {
+        if (!found.isAlone()) {
+            return found.self().isServer() && !hasCause;
+        }
+        boolean findsNobody = found.joinsByTag() && otherTagged.equals(Optional.of(List.of()));
+        return !found.join().isEmpty() && !findsNobody;
+    }
+
+    /// A client whose servers answer has done its part.
+    private static Optional<Problem> ofLeaderlessServers(FormationFacts found) {
+        if (found.self().isServer() || found.aliveServers().isEmpty() || found.cluster() == Cluster.LED) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                "this client has joined the servers " + places(found) + ", which have none either",
+                "run 'consul-launcher doctor' on a server"));
+    }
+
+    /// Watches in short stretches, so that a leader that comes meanwhile ends the wait.
+    private Optional<String> awaitWarning(FormationFacts found, boolean mayTakeLong) {
+        var log = new AgentLog(agent);
+        Supplier<ApiAnswer<Optional<AgentLog.Entry>>> watch = () -> log.await(entry -> concerns(entry, found), WATCH);
+        ApiAnswer<Optional<AgentLog.Entry>> answer = watch.get();
+        if (mayTakeLong && goesOn(answer)) {
+            report.skipped(TOPIC, "waiting up to " + deadline.left().toSeconds() + " s for a warning of Consul");
+            do {
+                answer = watch.get();
+            } while (goesOn(answer));
+        }
+        if (answer instanceof ApiAnswer.Denied) {
+            report.unchecked(TOPIC, "Consul's warnings can't be read: " + answer.describe());
+        }
+        return answer.toOptional().flatMap(entry -> entry).map(AgentLog.Entry::text);
+    }
+
+    private boolean goesOn(ApiAnswer<Optional<AgentLog.Entry>> answer) {
+        return answer.equals(new ApiAnswer.Ok<>(Optional.empty()))
+                && deadline.isFurtherAwayThan(WATCH)
+                && !knowsLeader();
+    }
+
+    /// Whether an entry is about the way to the other agents. Most entries of an agent without a leader only repeat
+    /// that it has none.
+    static boolean concerns(AgentLog.Entry entry, FormationFacts found) {
+        return switch (entry.subject()) {
+            case JOIN, GOSSIP -> true;
+            // The launcher searches by a tag too, and other rows report on both searches.
+            case DISCOVERY -> !found.joinsByTag();
+            case OTHER -> found.servers().stream().map(Member::raftAddress).anyMatch(entry.text()::contains);
+            case UNRELATED -> false;
+        };
+    }
+
+    /// The fact and the step that go with a warning of Consul. The rule's step for an agent that is alone assumes that
+    /// no connection was made.
+    private static Problem beforeWarning(FormationFacts found, Optional<Problem> known, String warning) {
+        String fact = known.map(Problem::what).orElse("it has joined the servers " + places(found));
+        Optional<String> otherPort = found.joinAddresses().stream()
+                .flatMap(address -> OTHER_PORT.matcher(address).results())
+                .map(port -> port.group(1))
+                .findFirst();
+        if (found.isAlone() && otherPort.isPresent()) {
+            return new Problem(fact, "join the port of gossip, which is 8301 by default, and not " + otherPort.get());
+        }
+        boolean keepsStep = !found.isAlone() || warning.contains(NOT_CONNECTED);
+        return known.filter(_ -> keepsStep)
+                .orElse(new Problem(fact, "correct what Consul names, at this agent or at that address"));
+    }
+
+    private static Problem withReason(Problem problem, String reason) {
+        return new Problem(problem.what() + "; Consul says \"" + ForeignText.of(reason) + "\"", problem.remedy());
+    }
+
+    private static String places(FormationFacts found) {
+        List<String> addresses =
+                found.servers().stream().map(Member::raftAddress).sorted().toList();
+        return ForeignText.ofName(String.join(", ", addresses));
+    }
+
+    /// A client that its servers refuse takes long to answer.
+    private boolean knowsLeader() {
+        ApiAnswer<String> leader = agent.leaderOrRefusal(Duration.ofSeconds(2));
+        return !leader.toOptional().orElse("").isEmpty();
+    }
+}

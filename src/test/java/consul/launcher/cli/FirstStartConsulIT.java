@@ -1,0 +1,220 @@
+package consul.launcher.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Subnet;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What the commands say of real agents after an ordinary mistake at their first start.
+@Tag("slow")
+final class FirstStartConsulIT {
+
+    private static final Map<String, String> NOBODY_TO_JOIN = Map.of("CONSUL_RETRY_JOIN", "");
+
+    @TempDir
+    private Path directory;
+
+    private final Subnet subnet = Subnet.reserve();
+    private LocalCluster cluster;
+
+    @BeforeEach
+    void openCluster() {
+        cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(11)));
+    }
+
+    @AfterEach
+    void closeCluster() {
+        cluster.close();
+    }
+
+    @Test
+    void allNameTooFewServersWithNobodyToJoin() {
+        Map<String, String> outsideAws = Map.of("CONSUL_RETRY_JOIN", "", "CONSUL_METADATA", "none");
+        LocalAgent server = server(11, outsideAws, "-node=only", "-bootstrap-expect=3");
+        String cause = "1 of the 3 expected servers has joined (only), and this one has nobody to join";
+
+        String doctor = awaitDoctor(server, cause);
+        String lastWords =
+                cluster.ask(server, "wait", "--timeout", "20s").exits(1).stderr();
+        server.awaitLog("no leader yet: " + cause);
+        String recovery = await(server, "no recovery: no server in gossip holds raft state", "recovery", "status");
+
+        assertFalse(doctor.contains("security group"), doctor);
+        assertTrue(lastWords.contains(cause), lastWords);
+        assertTrue(recovery.matches("(?s)no leader: this cluster never had a leader.*\\Q" + cause + "\\E.*"), recovery);
+        assertFalse(recovery.contains("raft/peers.json"), recovery);
+    }
+
+    @Test
+    void countsServersWithAclsAndTlsThatFindEachOtherByTag() {
+        Map<String, String> variables = cluster.variables("", subnet.addresses(11, 12));
+        variables.putAll(ClusterSecrets.all(cluster));
+        variables.put("BOOTSTRAP_EXPECT", "3");
+        server(11, variables);
+
+        awaitDoctor(server(12, variables), "2 of the 3 expected servers have joined");
+    }
+
+    @Test
+    void namesTheServerThatExpectsAnotherNumber() {
+        server(11, Map.of("BOOTSTRAP_EXPECT", "3"), "-node=a");
+        LocalAgent other = server(12, Map.of("BOOTSTRAP_EXPECT", "2"), "-node=b");
+
+        awaitDoctor(other, "the servers differ in -bootstrap-expect: a has 3, b has 2");
+    }
+
+    @Test
+    void namesServersInBootstrapMode() {
+        server(11, Map.of(), "-node=a");
+        LocalAgent other = server(12, Map.of(), "-node=b");
+
+        String said = awaitDoctor(other, "the servers a, b are all in bootstrap mode");
+
+        assertFalse(said.contains("CONSUL_ENCRYPT) keeps"), said);
+    }
+
+    @Test
+    void namesAClientWithNobodyToJoinAndJoinsNobody() {
+        LocalAgent server = server(11, Map.of());
+        LocalAgent client = client(21, NOBODY_TO_JOIN);
+
+        awaitDoctor(client, "this client knows no server, and has nobody to join");
+
+        assertEquals(Optional.empty(), server.statusOf(client.spec().id()));
+    }
+
+    @Test
+    void namesBothDatacenters() {
+        server(11, Map.of(), "-datacenter=shop");
+
+        String said = awaitDoctor(client(21, Map.of()), "part of wrong datacenter 'shop'");
+
+        assertTrue(said.contains("it is in datacenter dc1"), said);
+    }
+
+    @Test
+    void namesBothDatacentersForAClientThatWaitsForItsCertificate() {
+        Map<String, String> tls = ClusterSecrets.certificates(cluster);
+        server(11, tls);
+
+        LocalAgent client = client(21, Map.of("CONSUL_TLS_CA", tls.get("CONSUL_TLS_CA")), "-datacenter=shop");
+
+        awaitDoctor(
+                client,
+                "it is in datacenter shop, and the server at " + subnet.address(11)
+                        + ":8300 has a certificate for datacenter dc1");
+    }
+
+    @Test
+    void namesAServerWithoutTlsToAClientThatWaitsForItsCertificate() {
+        String authority = ClusterSecrets.certificates(cluster).get("CONSUL_TLS_CA");
+        server(11, Map.of());
+        cluster.awaitFormed();
+
+        awaitDoctor(client(21, Map.of("CONSUL_TLS_CA", authority)), subnet.address(11) + ":8300 has no TLS");
+    }
+
+    @Test
+    void passesOnConsulsReasonForAWrongPort() {
+        server(11, Map.of());
+        String api = subnet.address(11) + ":8500";
+
+        String said = awaitDoctor(client(21, Map.of("CONSUL_RETRY_JOIN", api)), "Failed to join " + subnet.address(11));
+
+        assertTrue(said.contains("8301 by default, and not 8500"), said);
+    }
+
+    @Test
+    void namesAnAdvertisedAddressThatTheClientCannotReach() {
+        server(11, Map.of(), "-node=a", "-advertise=" + subnet.address(99));
+
+        awaitDoctor(client(21, Map.of()), "the address that it advertises: a at " + subnet.address(99) + ":8300");
+    }
+
+    @Test
+    void namesTlsOnTheServersOnly() {
+        server(11, ClusterSecrets.certificates(cluster), "-node=a");
+
+        awaitDoctor(client(21, Map.of()), "the servers (a) have TLS, and this client has none");
+    }
+
+    @Test
+    void warnsOfACriticalCheckAndOfMaintenanceMode() {
+        LocalAgent server = server(11, Map.of());
+        cluster.awaitFormed();
+        String check = "{\"HTTP\": \"http://" + subnet.address(99) + ":1/?token=s3cret\", \"Interval\": \"1s\"}";
+        server.put("/v1/agent/service/register", "{\"Name\": \"web\", \"Check\": " + check + "}");
+        server.put("/v1/agent/service/register", "{\"Name\": \"api\"}");
+        server.put("/v1/agent/service/maintenance/api?enable=true&reason=upgrade", "");
+
+        awaitDoctor(server, "lookups miss the service web, since its check service:web is critical");
+        String said = cluster.ask(server, "doctor").exits(0).stdout();
+
+        assertTrue(said.contains("connection refused"), said);
+        assertTrue(said.contains("service api, since its maintenance mode is on: \"upgrade\""), said);
+        assertFalse(said.contains("s3cret"), said);
+    }
+
+    @Test
+    void theVerdictNamesWhatAClientWithoutATokenCouldNotCheck() {
+        Map<String, String> acls = new TreeMap<>(ClusterSecrets.tokens());
+        acls.put("CONSUL_ACL_POLICY", "deny");
+        ClusterSecrets.startServer(cluster, spec(LocalAgent.Role.SERVER, 11), acls);
+
+        LocalAgent client = client(21, Map.of(), "-hcl=acl{enabled=true, default_policy=\"deny\"}");
+
+        awaitDoctor(client, "verdict: passed; not checked: writes, catalog, checks");
+    }
+
+    private LocalAgent server(int number, Map<String, String> variables, String... arguments) {
+        return start(spec(LocalAgent.Role.SERVER, number), variables, arguments);
+    }
+
+    private LocalAgent client(int number, Map<String, String> variables, String... arguments) {
+        return start(spec(LocalAgent.Role.CLIENT, number), variables, arguments);
+    }
+
+    private LocalAgent.Spec spec(LocalAgent.Role role, int number) {
+        String id = "i-0af000000000000" + number;
+        String address = subnet.address(number);
+        return role == LocalAgent.Role.SERVER
+                ? LocalAgent.Spec.server(id, address)
+                : LocalAgent.Spec.client(id, address);
+    }
+
+    private LocalAgent start(LocalAgent.Spec spec, Map<String, String> variables, String... arguments) {
+        LocalAgent agent = cluster.start(spec, variables, arguments);
+        // Until its Consul runs, a command would ask another agent of this machine.
+        LocalCluster.until(
+                agent::logTail,
+                () -> !agent.processes("consul").isEmpty() && agent.log().contains("==> "));
+        return agent;
+    }
+
+    private String awaitDoctor(LocalAgent agent, String text) {
+        return await(agent, text, "doctor");
+    }
+
+    private String await(LocalAgent agent, String text, String... command) {
+        var last = new AtomicReference<>("");
+        return LocalCluster.value(() -> "'" + text + "' in " + last.get(), () -> {
+            last.set(cluster.ask(agent, command).stdout());
+            return Optional.of(last.get()).filter(said -> said.contains(text));
+        });
+    }
+}
