@@ -124,10 +124,12 @@ final class DoctorCommand {
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
+        var process = AgentLocator.process(context);
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
         new AgentExam(
                         settings,
                         role,
+                        process,
                         new DiagnosisSurvey(context, role)::take,
                         agent -> new FormationExam(agent, new FormationSurvey(context)::take, deadline, report),
                         ec2,

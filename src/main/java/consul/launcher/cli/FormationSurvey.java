@@ -6,6 +6,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
+import consul.launcher.watch.formation.FormationProbe.View;
 import consul.launcher.watch.protection.AgentSetup;
 import java.util.Optional;
 
@@ -22,10 +23,11 @@ record FormationSurvey(LauncherContext context) {
                 .map(RunningSetup::agent)
                 .flatMap(AgentSetup::configuration)
                 .map(explicit -> explicit.expectedServers().orElse(0));
-        boolean isSupervised = health.published().isPresent();
-        return new FormationProbe(
-                        agent, ownSize, isSupervised, context.settings().environment())
-                .take();
+        View view = View.REMOTE;
+        if (ownSize.isPresent()) {
+            view = health.published().isPresent() ? View.SINCE_START : View.UNWATCHED;
+        }
+        return new FormationProbe(agent, view, ownSize, context.settings().environment()).take();
     }
 
     /// As above, for the agent that the command refers to.

@@ -82,7 +82,8 @@ final class RecoveryConsole {
         if (voters.isEmpty()) {
             first = new FormationSurvey(context).take().toOptional().orElse(Optional.empty());
         }
-        return first.flatMap(text::firstStart).orElseGet(() -> text.outage(voters, report, makesPlans));
+        return first.flatMap(facts -> text.firstStart(facts, report))
+                .orElseGet(() -> text.outage(voters, report, makesPlans));
     }
 
     private String withoutReport(Leader leader, boolean makesPlans) throws IOException {

@@ -25,6 +25,8 @@ record RecoveryText(Terminal terminal) {
     private static final String IF_UNWATCHED =
             "ask on a server whose launcher watches the quorum. If there is none, see " + Docs.page("recovery.md");
 
+    private static final String STEP_BELOW = "take the step below";
+
     private static final String NEVER_LED =
             "this cluster never had a leader, as far as gossip shows, so there is nothing to recover here";
 
@@ -68,13 +70,17 @@ record RecoveryText(Terminal terminal) {
 
     /// The first lines for an agent that has never had a leader; empty if nothing more is known. With a tag, the
     /// operator's report says whether there was an earlier cluster, since it asks EC2.
-    Optional<String> firstStart(FormationFacts facts) {
+    Optional<String> firstStart(FormationFacts facts, Optional<OutageReport> report) {
         Optional<Problem> cause = new FormationRule(facts).cause().map(FormationCause::problem);
-        if (facts.self().isServer() && facts.cluster() == FormationFacts.Cluster.NEW && !facts.joinsByTag()) {
+        if (facts.self().isServer() && !facts.hasPoolHadLeader() && !facts.joinsByTag()) {
             String what = NEVER_LED + cause.map(found -> "; " + found.what()).orElse("");
             return Optional.of(noLeader(what, cause.map(Problem::remedy).orElse("run 'consul-launcher doctor'")));
         }
-        return cause.map(found -> noLeader(found.what(), found.remedy()));
+        return cause.map(found -> noLeader(found.what(), hasStep(report) ? STEP_BELOW : found.remedy()));
+    }
+
+    private static boolean hasStep(Optional<OutageReport> report) {
+        return report.isPresent() && report.get().text().contains(Decision.Blocked.NEXT);
     }
 
     private String noLeader(String what, String step) {
@@ -85,8 +91,7 @@ record RecoveryText(Terminal terminal) {
         if (report.flatMap(OutageReport::plan).isPresent()) {
             return "keep the remaining servers running, and read the recovery plan below";
         }
-        boolean hasStep = report.isPresent() && report.get().text().contains(Decision.Blocked.NEXT);
-        String step = hasStep ? "take the step below" : "ask again in a minute, and see " + Docs.runbook("no-leader");
+        String step = hasStep(report) ? STEP_BELOW : "ask again in a minute, and see " + Docs.runbook("no-leader");
         return afterFirstStep(areVotersMissing, step);
     }
 

@@ -91,7 +91,8 @@ final class LeaderPoll {
         if (pollsWithoutAnswer == pollsBeforeWarning && !isEnding.getAsBoolean()) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
                     + seen.leader().describe()
-                    + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT");
+                    + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT."
+                    + " Otherwise run 'consul-launcher doctor'");
         }
         return seen;
     }

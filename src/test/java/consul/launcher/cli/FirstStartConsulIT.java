@@ -79,6 +79,28 @@ final class FirstStartConsulIT {
     }
 
     @Test
+    void doesNotCallServersMissingThatRunBesideOneThatHasJoinedItself() {
+        List<String> join = List.of("-retry-join=" + subnet.address(11), "-retry-join=" + subnet.address(12));
+        String[] arguments = {join.getFirst(), join.getLast(), "-bootstrap-expect=3"};
+        server(11, Map.of("CONSUL_ENCRYPT", "FirstKey0123FirstKey0123FirstKey"), arguments);
+
+        LocalAgent other = server(12, Map.of("CONSUL_ENCRYPT", "OtherKey0123OtherKey0123OtherKey"), arguments);
+
+        awaitDoctor(other, "Other servers run at " + subnet.address(11) + ", but it has joined only itself");
+    }
+
+    @Test
+    void passesOnWhyServersRefuseEachOthersCertificate() {
+        for (int number : List.of(11, 12)) {
+            Map<String, String> own = new TreeMap<>(ClusterSecrets.certificates(cluster));
+            own.put("BOOTSTRAP_EXPECT", "2");
+            server(number, own);
+        }
+
+        awaitDoctor(cluster.agents().getLast(), "certificate signed by unknown authority");
+    }
+
+    @Test
     void namesServersInBootstrapMode() {
         server(11, Map.of(), "-node=a");
         LocalAgent other = server(12, Map.of(), "-node=b");
@@ -151,6 +173,44 @@ final class FirstStartConsulIT {
         server(11, ClusterSecrets.certificates(cluster), "-node=a");
 
         awaitDoctor(client(21, Map.of()), "the servers (a) have TLS, and this client has none");
+    }
+
+    @Test
+    void takesNoOutageForAFirstStartThoughTheSurvivorsApiIsClosed() {
+        Map<String, String> three = Map.of("BOOTSTRAP_EXPECT", "3");
+        LocalAgent survivor = server(11, three, "-http-port=8599");
+        List<LocalAgent> lost = List.of(server(12, three), server(13, three));
+        LocalAgent client = client(21, Map.of("CONSUL_LAUNCHER_MODE", "exec"));
+        LocalCluster.until(survivor::logTail, () -> client.leader().isPresent());
+        lost.forEach(LocalAgent::kill);
+        LocalAgent replacement = server(14, three);
+        replacement.awaitStatus(survivor.spec().id(), "alive");
+
+        for (LocalAgent agent : List.of(replacement, client)) {
+            String said = awaitDoctor(agent, "leader      problem");
+
+            assertFalse(said.matches("(?s).*(expected servers|advertise|never had).*"), said);
+        }
+    }
+
+    @Test
+    void doesNotBlameTheCertificateOfAClientWhoseApiIsElsewhere() {
+        Map<String, String> tls = ClusterSecrets.certificates(cluster);
+        server(11, tls);
+        String elsewhere = subnet.address(21) + ":8599";
+        Map<String, String> variables = Map.of(
+                "CONSUL_TLS_CA",
+                tls.get("CONSUL_TLS_CA"),
+                "CONSUL_LAUNCHER_MODE",
+                "exec",
+                "CONSUL_HTTP_ADDR",
+                elsewhere);
+        LocalAgent client = client(21, variables);
+        cluster.awaitFormed();
+
+        String said = cluster.ask(client, "doctor").exits(1).stdout();
+
+        assertTrue(said.contains("no answer from http://" + elsewhere), said);
     }
 
     @Test

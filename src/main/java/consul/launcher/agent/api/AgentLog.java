@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import okio.BufferedSource;
 
 /// The warnings and errors that an agent logs from now on: `/v1/agent/monitor`, which has no history.
@@ -27,19 +29,26 @@ public record AgentLog(ConsulClient agent) {
         /// The search of a cloud auto-join.
         DISCOVERY,
         GOSSIP,
+        /// A request to a server.
+        SERVER,
         /// A health check, or the pool of all datacenters' servers.
         UNRELATED,
         OTHER
     }
 
-    /// @param text the message, and the entry's error if it has one
+    /// @param text the message, with the entry's server and error if it has them
     public record Entry(Subject subject, String text) {
 
         public static Entry of(String line) {
             JsonNode json = Json.objectOrMissing(line);
             String message = json.path("@message").asText("");
-            String error = json.path("error").asText("");
-            return new Entry(subjectOf(json, message), error.isEmpty() ? message : message + ": " + error);
+            String text = Stream.of(
+                            message,
+                            json.path("server").asText(""),
+                            json.path("error").asText(""))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(": "));
+            return new Entry(subjectOf(json, message), text);
         }
 
         private static Subject subjectOf(JsonNode json, String message) {
@@ -53,6 +62,9 @@ public record AgentLog(ConsulClient agent) {
             }
             if (pool.equals("LAN") && json.has("address")) {
                 return Subject.DISCOVERY;
+            }
+            if (json.has("server") && json.has("error")) {
+                return Subject.SERVER;
             }
             return module.endsWith(".memberlist.lan") ? Subject.GOSSIP : Subject.OTHER;
         }

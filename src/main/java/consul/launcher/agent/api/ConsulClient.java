@@ -239,12 +239,9 @@ public final class ConsulClient {
     /// The `agent_recovery` token already grants `agent` read and write, but the request of [#lacking] isn't sent with
     /// that token.
     private boolean needsPolicy(AclRule rule) {
-        return !hasRecoveryToken() || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
-    }
-
-    /// Whether the launcher has given the agent an `agent_recovery` token, which works without a server.
-    public boolean hasRecoveryToken() {
-        return security().managesAcls() && security().recoveryToken().isPresent();
+        boolean hasRecoveryToken =
+                security().managesAcls() && security().recoveryToken().isPresent();
+        return !hasRecoveryToken || (rule != AclRule.AGENT_READ && rule != AclRule.AGENT_WRITE);
     }
 
     /// Whether ACLs may leave somebody out of [#members]. Consul doesn't say so before 1.11, or without a token, so the

@@ -12,7 +12,9 @@ import java.util.List;
 /// @param join the entries of `-retry-join` and `-join`. Consul hides the secrets of a cloud auto-join string
 /// @param hasAuthority whether it has a certificate authority for RPC, without which it speaks no TLS there
 /// @param members the size of its gossip pool, with itself
-public record JoinSettings(AgentSelf self, List<String> join, boolean hasAuthority, boolean hasAcls, long members) {
+/// @param hasPoolHadLeader whether any server of that pool has ever been the leader
+public record JoinSettings(
+        AgentSelf self, List<String> join, boolean hasAuthority, long members, boolean hasPoolHadLeader) {
 
     /// Without a leader, an agent can take 7 s to describe itself.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -39,11 +41,10 @@ public record JoinSettings(AgentSelf self, List<String> join, boolean hasAuthori
         JsonNode tls = config.has("CAFile") ? config : config.at("/TLS/InternalRPC");
         boolean hasAuthority =
                 !(tls.path("CAFile").asText() + tls.path("CAPath").asText()).isEmpty();
+        JsonNode gossip = json.at("/Stats/serf_lan");
+        // Each new leader sends a gossip event. Serf's clock for events begins at 1, and a join passes it on.
+        boolean hasPoolHadLeader = Json.number(gossip, "event_time") > 1;
         return new JoinSettings(
-                AgentSelf.of(json),
-                join,
-                hasAuthority,
-                config.path("ACLsEnabled").booleanValue(),
-                Json.number(json.at("/Stats/serf_lan"), "members"));
+                AgentSelf.of(json), join, hasAuthority, Json.number(gossip, "members"), hasPoolHadLeader);
     }
 }

@@ -72,6 +72,7 @@ public final class TokenCheck {
         return new Problem(
                 "the primary datacenter " + primary + " can't be asked (" + why
                         + "), so only tokens that are replicated or cached work",
-                "check its servers, retry_join_wan, and the ports 8300 and 8302 between the datacenters");
+                "check its servers, retry_join_wan, and the ports 8300 and 8302 between the datacenters. If there is no"
+                        + " such datacenter, correct primary_datacenter");
     }
 }

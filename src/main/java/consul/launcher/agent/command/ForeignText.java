@@ -17,11 +17,18 @@ public final class ForeignText {
     /// Format characters can reverse the direction of the text behind them.
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
-    /// Secrets that only their form gives away.
+    /// Common forms of secrets that the [SecretMasker] doesn't know. No list can be complete.
     private static final Pattern SECRET = Pattern.compile("""
             (?xi)
               -----BEGIN .*+                                      # a PEM block
-            | (?:bearer|basic) \\x20 \\S{8,}+                       # the value of an Authorization header
+            | authorization: (?:\\x20?\\S++){1,2}+                  # that header, with its scheme
+            | (?:bearer|basic) \\x20 \\S{8,}+                       # its value
+            | (?:pass|pwd|auth) ["']? [=:] \\x20? \\S++             # the short names of a password
+            | (?<!\\S) [^\\s@:]{1,99}+ : [^\\s@]{1,200}+ (?=@)       # a database's user and password
+            | (?<!\\S) (?:-p|-[au]\\x20) \\S++                       # the options for them
+            | \\? \\w{1,50}+ = \\S++                                 # the query behind a path
+            | hv[sbr]\\. [\\w-]{8,}+                                # a token of Vault
+            | (?<![\\w/+]) [\\w/+]{40} (?![\\w/+])                   # a secret access key of AWS
             | (?<![\\w.-]) eyJ [\\w.-]++                            # a JSON web token
             | \\p{XDigit}{8} (?:-\\p{XDigit}{4,12}){4}              # an ACL token
             | (?<![\\p{Alnum}/+]) [\\p{Alnum}/+]{22,}+ =++          # a gossip key

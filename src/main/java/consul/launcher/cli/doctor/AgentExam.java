@@ -18,6 +18,7 @@ import consul.launcher.common.time.SteadyClock;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.process.RunningAgents;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
@@ -37,12 +38,14 @@ import java.util.function.Supplier;
 
 /// Checks that the agent answers and reaches its leader. If so, goes on to the [ClusterExam].
 ///
+/// @param process the agent's, if it runs here
 /// @param beginFormation begins to look for why an agent has never had a leader
 /// @param ec2 has listed the instances with the servers' tag
 /// @param begunWrite see [WriteExam#begin]
 public record AgentExam(
         Settings settings,
         AgentRole role,
+        Optional<RunningAgents.Agent> process,
         Function<ConsulClient, AgentDiagnosis> diagnose,
         Function<ConsulClient, FormationExam> beginFormation,
         Ec2Exam ec2,
@@ -80,7 +83,7 @@ public record AgentExam(
         FormationExam formation = beginFormation.apply(agent);
         AgentDiagnosis diagnosis = diagnose.apply(agent);
         if (!diagnosis.answers()) {
-            report.problem("agent", whyUnsigned(diagnosis, agents).orElseGet(diagnosis::problem));
+            report.problem("agent", whyClosed(diagnosis));
             report.skipped("leader", "not known without the agent");
             return;
         }
@@ -125,13 +128,12 @@ public record AgentExam(
         new ChecksExam(report).run(CriticalChecks.ask(agent), report.isUnchecked(CatalogExam.TOPIC));
     }
 
-    /// Empty unless the agent is a client that waits for its certificate.
-    private Optional<Problem> whyUnsigned(AgentDiagnosis diagnosis, List<List<String>> agents) {
-        if (diagnosis.condition() != AgentCondition.CLIENT_CLOSED || agents.size() != 1) {
-            return Optional.empty();
-        }
-        var client = ExplicitSettings.of(agents.getFirst());
-        return new AutoEncryptExam(client, ec2.otherAddresses().orElse(List.of())).find();
+    private Problem whyClosed(AgentDiagnosis diagnosis) {
+        return process.filter(_ -> diagnosis.condition() == AgentCondition.CLIENT_CLOSED)
+                .flatMap(client ->
+                        AutoEncryptExam.ifWaiting(client, ec2.otherAddresses().orElse(List.of())))
+                .flatMap(AutoEncryptExam::find)
+                .orElseGet(diagnosis::problem);
     }
 
     private Path dataDirectory(List<String> arguments) {

@@ -8,6 +8,8 @@ import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.tls.ServedCertificate;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.process.ListeningSockets;
+import consul.launcher.host.process.RunningAgents;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -35,11 +37,19 @@ record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
 
     private record Finding(Kind kind, String fact, String step) {}
 
-    /// Empty for a client without `auto_encrypt`, and for one that depends on a search whose result isn't known.
+    /// Empty unless the client waits for its certificate. Consul opens its gossip port only after that, while a closed
+    /// API may just be at another address.
+    static Optional<AutoEncryptExam> ifWaiting(RunningAgents.Agent process, List<String> tagged) {
+        var client = ExplicitSettings.of(process.arguments());
+        boolean waits = client.isOn("auto_encrypt.tls")
+                && ListeningSockets.of(process.process())
+                        .at(client.gossipPort())
+                        .isEmpty();
+        return waits ? Optional.of(new AutoEncryptExam(client, tagged)) : Optional.empty();
+    }
+
+    /// Empty if the client depends on a search whose result isn't known.
     Optional<Problem> find() {
-        if (!client.isOn("auto_encrypt.tls")) {
-            return Optional.empty();
-        }
         List<ExplicitSettings.Setting> entries = client.retryJoin();
         if (entries.isEmpty() && !client.has("-join", "start_join")) {
             return Optional.of(new Problem(

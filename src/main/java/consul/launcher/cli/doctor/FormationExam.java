@@ -9,7 +9,6 @@ import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
-import consul.launcher.watch.formation.FormationFacts.Cluster;
 import consul.launcher.watch.formation.FormationProbe;
 import consul.launcher.watch.formation.FormationRule;
 import java.time.Duration;
@@ -59,7 +58,7 @@ public final class FormationExam {
     Optional<Problem> find(Optional<List<String>> otherTagged) {
         ApiAnswer<Optional<FormationFacts>> answer = facts.join();
         if (answer instanceof ApiAnswer.Denied) {
-            report.unchecked(TOPIC, "the cause can't be looked for: " + answer.describe());
+            report.unchecked(TOPIC, "the cause can't be looked for: " + FormationProbe.IF_DENIED);
         }
         Optional<FormationFacts> found = answer.toOptional().orElse(Optional.empty());
         if (found.isEmpty()) {
@@ -73,7 +72,8 @@ public final class FormationExam {
     }
 
     private Optional<Problem> explain(FormationFacts found, Optional<List<String>> otherTagged) {
-        Optional<FormationCause> cause = new FormationRule(found).cause();
+        var rule = new FormationRule(found);
+        Optional<FormationCause> cause = rule.cause();
         Optional<Problem> known = cause.map(FormationCause::problem);
         boolean isComplete = cause.isPresent()
                 && (!cause.get().awaitsOthers() || !found.unreachable().isEmpty());
@@ -86,11 +86,18 @@ public final class FormationExam {
                     "correct what Consul names; the servers' log may say more");
             return Optional.of(withReason(refused, found.failedRequest().get()));
         }
-        Optional<String> warning = awaitWarning(found, needsLongWatch(found, known.isPresent(), otherTagged));
+        Optional<SelfJoin> selfJoin = SelfJoin.find(found);
+        boolean mayTakeLong = selfJoin.isEmpty() && needsLongWatch(found, known.isPresent(), otherTagged);
+        Optional<String> warning = awaitWarning(found, mayTakeLong);
         if (warning.isEmpty()) {
-            return known.or(() -> ofLeaderlessServers(found));
+            return selfJoin.flatMap(join -> known.map(join::explain))
+                    .or(() -> known)
+                    .or(() -> ofLeaderlessServers(found));
         }
-        return Optional.of(withReason(beforeWarning(found, known, warning.get()), warning.get()));
+        // For an agent that is alone, the warning says more than the rule's step.
+        Problem problem = known.filter(_ -> !found.isAlone())
+                .orElseGet(() -> rule.orOutage(byWarning(found, known, warning.get())));
+        return Optional.of(withReason(problem, warning.get()));
     }
 
     /// Consul repeats a join only until its first success, and by default only every 30 s. It repeats the question with
@@ -105,7 +112,7 @@ public final class FormationExam {
 
     /// A client whose servers answer has done its part.
     private static Optional<Problem> ofLeaderlessServers(FormationFacts found) {
-        if (found.self().isServer() || found.aliveServers().isEmpty() || found.cluster() == Cluster.LED) {
+        if (found.self().isServer() || found.aliveServers().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
@@ -140,7 +147,7 @@ public final class FormationExam {
     /// that it has none.
     static boolean concerns(AgentLog.Entry entry, FormationFacts found) {
         return switch (entry.subject()) {
-            case JOIN, GOSSIP -> true;
+            case JOIN, GOSSIP, SERVER -> true;
             // The launcher searches by a tag too, and other rows report on both searches.
             case DISCOVERY -> !found.joinsByTag();
             case OTHER -> found.servers().stream().map(Member::raftAddress).anyMatch(entry.text()::contains);
@@ -148,9 +155,8 @@ public final class FormationExam {
         };
     }
 
-    /// The fact and the step that go with a warning of Consul. The rule's step for an agent that is alone assumes that
-    /// no connection was made.
-    private static Problem beforeWarning(FormationFacts found, Optional<Problem> known, String warning) {
+    /// The fact, and the step that follows from a warning of Consul.
+    private static Problem byWarning(FormationFacts found, Optional<Problem> known, String warning) {
         String fact = known.map(Problem::what).orElse("it has joined the servers " + places(found));
         Optional<String> otherPort = found.joinAddresses().stream()
                 .flatMap(address -> OTHER_PORT.matcher(address).results())
@@ -159,9 +165,11 @@ public final class FormationExam {
         if (found.isAlone() && otherPort.isPresent()) {
             return new Problem(fact, "join the port of gossip, which is 8301 by default, and not " + otherPort.get());
         }
-        boolean keepsStep = !found.isAlone() || warning.contains(NOT_CONNECTED);
-        return known.filter(_ -> keepsStep)
-                .orElse(new Problem(fact, "correct what Consul names, at this agent or at that address"));
+        if (warning.contains(NOT_CONNECTED)) {
+            String where = found.isOnAws() ? " in the security group" : "";
+            return new Problem(fact, "start the server at that address. If it runs, open that port" + where);
+        }
+        return new Problem(fact, "correct what Consul names, at this agent or at the other");
     }
 
     private static Problem withReason(Problem problem, String reason) {

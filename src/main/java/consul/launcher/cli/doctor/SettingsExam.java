@@ -39,8 +39,11 @@ public record SettingsExam(
         others.addAll(ofConsul.refused());
         others.forEach(problem -> report.problem("settings", problem));
         if (others.isEmpty()) {
-            boolean server = planned.role().equals(Optional.of(AgentRole.SERVER));
-            String role = server ? "server" : "client";
+            String role = switch (planned.role().orElse(AgentRole.CLIENT)) {
+                case SERVER -> "server";
+                case CLIENT -> "client";
+                case DEV -> "-dev agent, as far as the launcher checks one";
+            };
             String verdict = ofConsul.obstacle()
                     .map(why -> "no mistake found for a " + role + "; files not fully checked: " + why)
                     .orElse("valid for a " + role);

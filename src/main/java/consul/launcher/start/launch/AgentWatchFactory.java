@@ -216,7 +216,7 @@ final class AgentWatchFactory {
 
     private FormationPoll formationPoll(ConsulClient client, AgentProfile profile, SteadyClock clock) {
         Optional<Integer> size = Optional.of(profile.expectedServers());
-        var probe = new FormationProbe(client, size, /* isSurelyNew= */ true, settings.environment());
+        var probe = new FormationProbe(client, FormationProbe.View.SINCE_START, size, settings.environment());
         return new FormationPoll(() -> Deadline.inBackground(probe::take), clock.instant(), log);
     }
 

@@ -18,8 +18,8 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
 
     private static final String SECTION = "data-that-ends-with-the-container";
 
-    /// @param isOnlyServer otherwise a new server gets the data from the others, so it needs no volume
-    Optional<String> warning(Path data, boolean isOnlyServer) {
+    /// @param bootstrapsAlone otherwise a new server gets the data from the others, so it needs no volume
+    Optional<String> warning(Path data, boolean bootstrapsAlone) {
         Optional<Mount> mount = mounts.holding(data.resolve("raft"));
         boolean hasVolume = mounts.all().stream().anyMatch(each -> each.point().equals(VOLUME));
         if (hasVolume && mount.filter(Mount::isContainerRoot).isPresent()) {
@@ -27,13 +27,13 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
                     + " data ends with the container: save a snapshot, and then make " + VOLUME + " the data directory;"
                     + " see " + Docs.runbook(SECTION));
         }
-        if (!isOnlyServer || !endsWithTask(mount)) {
+        if (!bootstrapsAlone || !endsWithTask(mount)) {
             return Optional.empty();
         }
         String volume = isFargate() ? "an EFS volume" : "a volume";
-        return Optional.of("this is the only server, and its data in " + data + " ends with the container, so each"
-                + " deployment starts empty: save a snapshot, and then mount " + volume + " there, or run three"
-                + " servers; see " + Docs.runbook(SECTION));
+        return Optional.of("this server's data in " + data + " ends with the container, and it bootstraps a cluster by"
+                + " itself. If it is the only server, each deployment starts empty: save a snapshot, and then mount "
+                + volume + " there, or run three servers with BOOTSTRAP_EXPECT=3; see " + Docs.runbook(SECTION));
     }
 
     private boolean endsWithTask(Optional<Mount> mount) {

@@ -48,11 +48,11 @@ record ProtectionPlanner(
     }
 
     private void warnOfLostData(Path data, boolean isFargate) {
-        boolean isOnlyServer =
-                agent.clusterSize() == 1 || (agent.explicit().bootstrap().isPresent() && !agent.joins());
+        boolean bootstrapsAlone =
+                agent.clusterSize() == 1 || agent.explicit().bootstrap().isPresent();
         var volume = new DataVolumeCheck(Mounts.read(proc), settings.environment(), isFargate);
-        volume.warning(data, isOnlyServer).ifPresent(diagnostics::warn);
-        if (isFargate && !isOnlyServer) {
+        volume.warning(data, bootstrapsAlone).ifPresent(diagnostics::warn);
+        if (isFargate) {
             warnOfFargate();
         }
     }

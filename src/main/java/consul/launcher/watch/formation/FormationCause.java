@@ -8,6 +8,10 @@ import consul.launcher.common.variable.Problem;
 ///     only a change of settings helps
 public record FormationCause(Problem problem, boolean awaitsOthers) {
 
+    FormationCause with(Problem other) {
+        return new FormationCause(other, awaitsOthers);
+    }
+
     static FormationCause awaiting(String fact, String step) {
         return new FormationCause(new Problem(fact, step), /* awaitsOthers= */ true);
     }

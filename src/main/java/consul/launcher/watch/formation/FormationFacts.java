@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param isOnAws whether there can be a tag and a security group
 /// @param members the size of its gossip pool, with itself
 /// @param servers those of its gossip pool, in any status
+/// @param hasPoolHadLeader whether the cluster has formed without this agent
 /// @param failedRequest Consul's error for a client's request to a server; empty if a server has answered, or none is
 ///     alive
 /// @param unreachable why there is no connection to a server, by its raft address. Tried only for a client that no
@@ -28,19 +29,9 @@ public record FormationFacts(
         boolean isOnAws,
         long members,
         List<Member> servers,
-        Cluster cluster,
+        boolean hasPoolHadLeader,
         Optional<String> failedRequest,
         Map<String, String> unreachable) {
-
-    /// What the servers of the gossip pool say of their past.
-    public enum Cluster {
-        /// Each has answered, and none has ever had a leader.
-        NEW,
-        /// One of them has a leader, so only this agent is left out.
-        LED,
-        /// One of them hasn't answered.
-        UNKNOWN
-    }
 
     public FormationFacts {
         join = List.copyOf(join);

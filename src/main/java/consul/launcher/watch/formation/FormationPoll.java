@@ -59,7 +59,7 @@ public final class FormationPoll {
         if (answer instanceof ApiAnswer.Denied) {
             // Consul may log each denial, so this isn't tried again.
             isOver = true;
-            log.info("no leader yet, and the launcher may not look for the cause: " + answer.describe());
+            log.info("no leader yet, and the launcher may not look for the cause: " + FormationProbe.IF_DENIED);
         } else if (answer instanceof ApiAnswer.Ok(Optional<FormationFacts> facts)) {
             isOver = facts.isEmpty();
             facts.ifPresent(this::warnIfItLasts);

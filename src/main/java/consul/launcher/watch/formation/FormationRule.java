@@ -7,7 +7,6 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.watch.formation.FormationFacts.Cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,7 +26,18 @@ public record FormationRule(FormationFacts facts) {
                 .or(this::unequalSizes)
                 .or(this::tooFewServers)
                 .or(this::noSize)
-                .or(this::tlsOfServers);
+                .or(this::tlsOfServers)
+                .map(cause -> cause.awaitsOthers() ? cause.with(orOutage(cause.problem())) : cause);
+    }
+
+    /// Adds the step for an outage to a server's problem. A replacement that reaches no server of its cluster can't
+    /// tell that from a first start.
+    public Problem orOutage(Problem problem) {
+        if (!facts.self().isServer() || facts.join().isEmpty()) {
+            return problem;
+        }
+        String outage = ". If the cluster has had a leader before, see " + Docs.runbook("no-leader");
+        return new Problem(problem.what(), problem.remedy() + outage);
     }
 
     /// The problem of several servers in bootstrap mode. Each of them has a leader, so it needs no [FormationFacts].
@@ -166,7 +176,7 @@ public record FormationRule(FormationFacts facts) {
 
     /// Whether the number of servers can be the cause. It isn't once they have a leader, or if they refuse this client.
     private boolean mayBootstrap() {
-        return facts.cluster() != Cluster.LED && facts.failedRequest().isEmpty();
+        return !facts.hasPoolHadLeader() && facts.failedRequest().isEmpty();
     }
 
     private int size() {
@@ -204,8 +214,8 @@ public record FormationRule(FormationFacts facts) {
 
     private String checkServers() {
         String where = facts.joinsByTag() ? "on instances with the tag" : "there";
-        return "start the servers. If they run " + where + ", open TCP and UDP 8301" + inSecurityGroup()
-                + "; Consul's log says why a join fails";
+        return "start the servers. If they run " + where + ", Consul's log has the reason from its first attempt on,"
+                + " such as another gossip key, or TCP 8301 that isn't open" + inSecurityGroup();
     }
 
     private String inSecurityGroup() {

@@ -16,6 +16,7 @@ final class FormationExamTest {
             server | "@module": "agent.client.memberlist.lan", "@message": "No installed keys"       | true
             server | "@module": "agent.server.memberlist.wan", "@message": "No installed keys"       | false
             server | "@module": "agent.server.raft", "error": "dial tcp 10.0.0.2:8300: i/o timeout"  | true
+            server | "server": "s2", "error": "x509: certificate is valid for server.dc1.consul"     | true
             server | "check": "web", "error": "dial tcp 10.0.0.2:8300: connection refused"           | false
             server | "@module": "agent.anti_entropy", "error": "No known Consul servers"             | false
             server | "error": "lookup checkpoint on 127.0.0.11:53: no such host"                     | false

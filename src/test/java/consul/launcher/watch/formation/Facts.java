@@ -1,7 +1,6 @@
 package consul.launcher.watch.formation;
 
 import consul.launcher.agent.api.Member;
-import consul.launcher.watch.formation.FormationFacts.Cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public final class Facts {
                 words.contains("aws") || join.equals("tag"),
                 members.size(),
                 members.stream().filter(Member::isServer).toList(),
-                words.contains("led") ? Cluster.LED : Cluster.NEW,
+                words.contains("led"),
                 Optional.of("rpc error making call: EOF").filter(_ -> words.contains("refused")),
                 words.contains("no-route") ? Map.of("10.0.0.1:8300", "No route to host") : Map.of());
     }
