@@ -30,6 +30,9 @@ public final class FormationExam {
     /// Go's words in each error of a connection that wasn't made.
     private static final String NOT_CONNECTED = "dial tcp";
 
+    /// The errors of a request that has only waited in vain. The cause is in another entry.
+    private static final Pattern CONSEQUENCE = Pattern.compile("deadline exceeded|No cluster leader|lead thread");
+
     /// The ports of Consul that aren't for gossip.
     private static final Pattern OTHER_PORT = Pattern.compile(":(8300|850[0-3]|8600)$");
 
@@ -90,7 +93,8 @@ public final class FormationExam {
         boolean mayTakeLong = selfJoin.isEmpty() && needsLongWatch(found, known.isPresent(), otherTagged);
         Optional<String> warning = awaitWarning(found, mayTakeLong);
         if (warning.isEmpty()) {
-            return selfJoin.flatMap(join -> known.map(join::explain))
+            return selfJoin.flatMap(join -> known.flatMap(join::explain))
+                    .map(rule::orOutage)
                     .or(() -> known)
                     .or(() -> ofLeaderlessServers(found));
         }
@@ -147,7 +151,8 @@ public final class FormationExam {
     /// that it has none.
     static boolean concerns(AgentLog.Entry entry, FormationFacts found) {
         return switch (entry.subject()) {
-            case JOIN, GOSSIP, SERVER -> true;
+            case JOIN, GOSSIP -> true;
+            case SERVER -> !CONSEQUENCE.matcher(entry.text()).find();
             // The launcher searches by a tag too, and other rows report on both searches.
             case DISCOVERY -> !found.joinsByTag();
             case OTHER -> found.servers().stream().map(Member::raftAddress).anyMatch(entry.text()::contains);

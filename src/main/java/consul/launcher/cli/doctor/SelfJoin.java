@@ -9,12 +9,14 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationFacts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /// A server that is alone, and whose `-retry-join` leads to itself, as with one list of names for all servers. Joining
 /// itself counts as a success, so Consul has logged only once why it couldn't join the others.
@@ -32,19 +34,29 @@ record SelfJoin(List<String> running) {
             return Optional.empty();
         }
         List<InetAddress> addresses = resolve(facts.joinAddresses(), self.port());
-        Optional<InetAddress> own = IpAddress.parse(self.address()).filter(addresses::contains);
-        if (own.isEmpty()) {
+        Predicate<InetAddress> isOwn =
+                address -> IpAddress.parse(self.address()).equals(Optional.of(address)) || isOfAnInterface(address);
+        if (addresses.stream().noneMatch(isOwn)) {
             return Optional.empty();
         }
         // The port of RPC is tried, since gossip logs a connection without a message as an error.
         List<CompletableFuture<Optional<String>>> pending = addresses.stream()
-                .filter(address -> !address.equals(own.get()))
+                .filter(isOwn.negate())
                 .limit(MOST_ADDRESSES)
                 .map(address -> Deadline.inBackground(
                         () -> ifRunning(address, self.rpcPort().get())))
                 .toList();
         return Optional.of(new SelfJoin(
                 pending.stream().flatMap(server -> server.join().stream()).toList()));
+    }
+
+    /// A server may listen on more addresses than it advertises, as on dual stack.
+    private static boolean isOfAnInterface(InetAddress address) {
+        try {
+            return NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
+            return false;
+        }
     }
 
     /// Leaves out the entries with another port, which are other agents even at the same address.
@@ -63,7 +75,7 @@ record SelfJoin(List<String> running) {
 
     private static List<InetAddress> lookUp(String host) {
         try {
-            return Stream.of(InetAddress.getAllByName(host)).toList();
+            return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException e) {
             return List.of();
         }
@@ -74,15 +86,15 @@ record SelfJoin(List<String> running) {
         return Optional.of(address.getHostAddress()).filter(_ -> runs);
     }
 
-    /// The rule's problem, with the servers that it takes for missing although they run.
-    Problem explain(Problem alone) {
+    /// The rule's problem, with the servers that it takes for missing although they run; empty if none runs.
+    Optional<Problem> explain(Problem alone) {
         if (running.isEmpty()) {
-            return alone;
+            return Optional.empty();
         }
-        return new Problem(
+        return Optional.of(new Problem(
                 alone.what() + ". Other servers run at " + ForeignText.ofName(String.join(", ", running))
                         + ", but it has joined only itself, which ends Consul's retries",
-                "run 'consul join " + running.getFirst() + "' here: it prints Consul's reason, such as another gossip"
-                        + " key or the same node id");
+                "look for the reason, such as another gossip key or the same node id, in the servers' logs from when"
+                        + " they started. Without ACLs, 'consul join " + running.getFirst() + "' prints it here"));
     }
 }

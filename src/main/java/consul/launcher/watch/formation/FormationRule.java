@@ -33,7 +33,7 @@ public record FormationRule(FormationFacts facts) {
     /// Adds the step for an outage to a server's problem. A replacement that reaches no server of its cluster can't
     /// tell that from a first start.
     public Problem orOutage(Problem problem) {
-        if (!facts.self().isServer() || facts.join().isEmpty()) {
+        if (!facts.self().isServer()) {
             return problem;
         }
         String outage = ". If the cluster has had a leader before, see " + Docs.runbook("no-leader");
@@ -141,7 +141,7 @@ public record FormationRule(FormationFacts facts) {
             return Optional.of(awaiting(
                     fact + ", and this one has nobody to join",
                     "start the other servers, and " + giveJoin()
-                            + ". If this is to be the only server, give it -bootstrap-expect=1"));
+                            + ". For a new cluster of only this server, give it -bootstrap-expect=1"));
         }
         return Optional.of(awaiting(fact + attempt(), checkServers()));
     }

@@ -17,6 +17,8 @@ final class FormationExamTest {
             server | "@module": "agent.server.memberlist.wan", "@message": "No installed keys"       | false
             server | "@module": "agent.server.raft", "error": "dial tcp 10.0.0.2:8300: i/o timeout"  | true
             server | "server": "s2", "error": "x509: certificate is valid for server.dc1.consul"     | true
+            server | "server": "s2", "error": "context deadline exceeded"                            | false
+            server | "server": "10.0.0.2:8300", "error": "rpc error making call: No cluster leader"  | false
             server | "check": "web", "error": "dial tcp 10.0.0.2:8300: connection refused"           | false
             server | "@module": "agent.anti_entropy", "error": "No known Consul servers"             | false
             server | "error": "lookup checkpoint on 127.0.0.11:53: no such host"                     | false

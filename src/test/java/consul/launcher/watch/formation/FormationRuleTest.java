@@ -69,6 +69,7 @@ final class FormationRuleTest {
     @Test
     void pointsAServerThatMayBeAReplacementToTheRunbook() {
         assertTrue(stepOf("tag").endsWith("runbook.md#no-leader"));
+        assertTrue(stepOf("-").endsWith("runbook.md#no-leader"));
     }
 
     private static String stepOf(String join) {
