@@ -94,7 +94,8 @@ record SelfJoin(List<String> running) {
         return Optional.of(new Problem(
                 alone.what() + ". Other servers run at " + ForeignText.ofName(String.join(", ", running))
                         + ", but it has joined only itself, which ends Consul's retries",
-                "look for the reason, such as another gossip key or the same node id, in the servers' logs from when"
-                        + " they started. Without ACLs, 'consul join " + running.getFirst() + "' prints it here"));
+                "look for the reason, such as another gossip key or the same node id, in the logs of both sides, at the"
+                        + " time when the later one started. Without ACLs, 'consul join " + running.getFirst()
+                        + "' prints it here"));
     }
 }

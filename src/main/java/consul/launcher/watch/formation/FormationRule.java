@@ -214,7 +214,7 @@ public record FormationRule(FormationFacts facts) {
 
     private String checkServers() {
         String where = facts.joinsByTag() ? "on instances with the tag" : "there";
-        return "start the servers. If they run " + where + ", Consul's log has the reason from its first attempt on,"
+        return "start the servers. If they run " + where + ", Consul's log here or there has the reason,"
                 + " such as another gossip key, or TCP 8301 that isn't open" + inSecurityGroup();
     }
 

@@ -22,7 +22,7 @@ final class FormationRuleTest {
             c9 s1:expect=3                      | s1     | -                | 1 of the 3 expected servers has joined (s1)                          | start the missing servers
             c9                                  | -      | -                | this client knows no server, and has nobody to join                  | give -retry-join
             c9                                  | -      | aws              | nobody to join                                                       | TAG_KEY and TAG_VALUE
-            c9                                  | sevrer | -                | it is in datacenter dc1, and looks for servers at sevrer             | Consul's log has the reason
+            c9                                  | sevrer | -                | it is in datacenter dc1, and looks for servers at sevrer             | Consul's log here or there
             c9                                  | tag    | -                | looks for servers by their tag                                       | in the security group
             c9 c1 c2                            | c1     | -                | none of the 3 agents in this client's gossip pool is a server        | -server
             s1:expect=3 s2:expect=2 s3:expect=3 | s2     | -                | s1 has 3, s2 has 2, s3 has 3                                         | the same -bootstrap-expect
