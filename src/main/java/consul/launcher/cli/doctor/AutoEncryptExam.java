@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Says why no server has signed a client's certificate (`auto_encrypt`). Such a client has no API yet, so this looks
-/// at
-/// the certificate that the servers show, as the client does.
+/// at the certificate that the servers show, as the client does.
 ///
 /// @param client the running client's settings
 /// @param tagged the addresses of the running instances with the tag
