@@ -78,6 +78,10 @@ final class RestoredStateConsulIT extends WithSnapshots {
         cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
         register(client, "192.0.2.2");
 
+        // The new address doesn't prove the restart: the refusal may have hit only the launcher's own cached name.
+        if (!hasStreaming()) {
+            client.awaitLog("restarting Consul");
+        }
         awaitAddress(client, "192.0.2.2");
         assertEquals(!hasStreaming(), client.log().contains("restarting Consul"), client::log);
     }
