@@ -246,6 +246,11 @@ final class AgentTransport {
         if (status == 401 || status == 403) {
             return new Denied<>(request.rule());
         }
+        // Without that timeout the request would still hang, and a write may yet be applied. So this is no refusal.
+        if (status == 500 && body.contains(ApiAnswer.RPC_TIMED_OUT)) {
+            String why = "no answer from a server within limits.rpc_client_timeout: " + ApiAnswer.RPC_TIMED_OUT;
+            return new Unreachable<>(why, /* sent= */ true);
+        }
         String text = body.strip();
         if (text.length() > MAX_ERROR_CHARACTERS) {
             text = text.substring(0, MAX_ERROR_CHARACTERS) + "…";

@@ -11,9 +11,12 @@ public sealed interface ApiAnswer<T> {
     /// With `http_config.allow_write_http_from`, Consul answers each write on a Unix socket with this, and status 500.
     String FORBIDDEN_ON_SOCKET = "unable to parse remote addr";
 
+    /// Consul's words when it has waited for a server for `limits.rpc_client_timeout`.
+    String RPC_TIMED_OUT = "i/o deadline reached";
+
     record Ok<T>(T value) implements ApiAnswer<T> {}
 
-    /// No answer, or not in time.
+    /// No answer, or not in time. That includes an agent whose own wait for a server has timed out.
     ///
     /// @param sent whether the agent may have acted on the request
     record Unreachable<T>(String why, boolean sent) implements ApiAnswer<T> {}
@@ -51,6 +54,11 @@ public sealed interface ApiAnswer<T> {
     /// Whether the agent accepted the request but didn't answer in time. This shows that the agent is running.
     default boolean isLate() {
         return this instanceof Unreachable<T> unreachable && unreachable.sent();
+    }
+
+    /// Whether the answer is late because the agent got none from a server.
+    default boolean isRpcTimeout() {
+        return isLate() && describe().contains(RPC_TIMED_OUT);
     }
 
     default boolean isRefusedWith(int httpStatus) {

@@ -48,7 +48,7 @@ public final class TokenCheck {
 
     private ApiAnswer<List<Problem>> problemsOfSecondary(String primary) {
         ApiAnswer<List<Variable<String>>> answer = acl.unknownToPrimary(OF_SECONDARY, primary);
-        if (answer.isRefusedWith(500)) {
+        if (answer.isRefusedWith(500) || answer.isRpcTimeout()) {
             return new ApiAnswer.Ok<>(List.of(unreachable(primary, answer.describe())));
         }
         return answer.map(unknown ->

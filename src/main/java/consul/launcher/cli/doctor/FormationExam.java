@@ -31,7 +31,8 @@ public final class FormationExam {
     private static final String NOT_CONNECTED = "dial tcp";
 
     /// The errors of a request that has only waited in vain. The cause is in another entry.
-    private static final Pattern CONSEQUENCE = Pattern.compile("deadline exceeded|No cluster leader|lead thread");
+    private static final Pattern CONSEQUENCE =
+            Pattern.compile("deadline exceeded|No cluster leader|lead thread|" + ApiAnswer.RPC_TIMED_OUT);
 
     /// The ports of Consul that aren't for gossip.
     private static final Pattern OTHER_PORT = Pattern.compile(":(8300|850[0-3]|8600)$");

@@ -19,6 +19,7 @@ final class FormationExamTest {
             server | "server": "s2", "error": "x509: certificate is valid for server.dc1.consul"     | true
             server | "server": "s2", "error": "context deadline exceeded"                            | false
             server | "server": "10.0.0.2:8300", "error": "rpc error making call: No cluster leader"  | false
+            server | "server": "10.0.0.2:8300", "error": "rpc error making call: i/o deadline reached" | false
             server | "check": "web", "error": "dial tcp 10.0.0.2:8300: connection refused"           | false
             server | "@module": "agent.anti_entropy", "error": "No known Consul servers"             | false
             server | "error": "lookup checkpoint on 127.0.0.11:53: no such host"                     | false

@@ -206,6 +206,17 @@ final class ConditionProbeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"CLIENT, " + LEADER, "SERVER, " + LEADER_READ})
+    void findsNoAgentLockedOutWhoseRequestOutlastsTheRpcClientTimeout(AgentRole role, String request) {
+        agent.leader = "10.0.0.2:8300";
+        agent.members = List.of(new Member("s", "10.0.0.2", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
+        agent.next.put(request, MockServers.reply(500, "rpc error making call: i/o deadline reached"));
+
+        assertEquals(
+                AgentCondition.WAITING, new ConditionProbe(role, agent.open()).find(AgentObservation.NONE, ADMITTED));
+    }
+
+    @ParameterizedTest
     @CsvSource(textBlock = """
             # alive, failed, their tag expect, the answer to the client
             3, 0, 3,  500, LOCKED_OUT
