@@ -104,19 +104,13 @@ public final class DiskWatch {
             rehearse();
         }
         if (mayKill() && !timer.hasWaits() && clock.instant().isAfter(nextRefresh)) {
-            nextRefresh = after(probe.readConfiguration(), REFRESH_INTERVAL);
+            var _ = probe.readConfiguration();
+            nextRefresh = clock.instant().plus(REFRESH_INTERVAL);
         }
     }
 
     private boolean mayKill() {
         return policy.timeout().isPresent() || probe.hasHook();
-    }
-
-    /// The time of the next request. There is none after a denial, since Consul logs each.
-    private Instant after(ApiAnswer<?> answer, Duration interval) {
-        return answer instanceof ApiAnswer.Denied
-                ? Instant.MAX
-                : clock.instant().plus(interval);
     }
 
     /// Runs the code for a stall once, without effect. The JVM reads a class at its first use, and the programs may lie
@@ -179,7 +173,8 @@ public final class DiskWatch {
 
     private void judge(Duration afterCheck, boolean isHeldByHook) {
         ApiAnswer<Position> answer = probe.position();
-        nextJudgement = after(answer, RETRY_INTERVAL);
+        // Consul logs each use of a token that it doesn't know.
+        nextJudgement = clock.instant().plus(answer instanceof ApiAnswer.Denied ? REFRESH_INTERVAL : RETRY_INTERVAL);
         if (!(answer instanceof ApiAnswer.Ok(Position position))) {
             warnOnce("Consul waits for its disk, but isn't killed, since it is unknown whether it leads: "
                     + answer.describe());

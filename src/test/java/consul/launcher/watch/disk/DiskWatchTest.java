@@ -173,13 +173,45 @@ final class DiskWatchTest {
     }
 
     @Test
-    void namesAMissingRuleAndStopsAsking() {
+    void namesAMissingRuleAndAsksAgainAfterAMinute() {
         agent.denied.add("/v1/operator");
-        pollFor(120);
+        pollFor(70);
 
         awaitLog("the token needs operator = \"read\"");
         assertEquals(1, agent.asked("/v1/operator"));
         assertEquals(List.of(), consul.actions);
+
+        agent.denied.clear();
+        pollFor(20);
+
+        assertEquals(List.of("kill"), consul.actions);
+    }
+
+    @Test
+    void killsALeaderWhoseLogBlocksAlthoughItsTokenWasDeniedAtFirst() {
+        setThread("S", 2);
+        agent.denied.add("/v1/operator");
+        prepareFor(10);
+        agent.denied.clear();
+        prepareFor(120);
+
+        agent.onAsked = path -> {
+            holdConsistentRead(path);
+            if (path.startsWith("/v1/operator")) {
+                answers.join();
+            }
+        };
+        setThread("D", 3);
+        pollFor(21);
+
+        assertEquals(List.of("kill"), consul.actions);
+    }
+
+    private void prepareFor(int seconds) {
+        for (int i = 0; i < seconds; i += 2) {
+            now = now.plusSeconds(2);
+            watch.prepare();
+        }
     }
 
     private void assertSparedForLackOfVoters() {
