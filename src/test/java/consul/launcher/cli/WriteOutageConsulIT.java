@@ -48,6 +48,21 @@ final class WriteOutageConsulIT extends WithStallingServers {
 
     @NeedsRoot
     @Test
+    void namesTheDiskOfALeaderThatWasKilledForIt() {
+        mountDisks();
+        variables.put("CONSUL_DISK_STALL_TIMEOUT", "15s");
+        form();
+
+        diskOf(leader).stall();
+        LocalCluster.until(leader::logTail, () -> followers.getFirst().put("/v1/kv/key", "value", 3000) == 200);
+
+        String said = cluster.ask(leader, "doctor").exits(1).stdout();
+        assertTrue(said.contains("a disk has stalled"), said);
+        assertTrue(said.contains("TMPDIR"), said);
+    }
+
+    @NeedsRoot
+    @Test
     void namesBothFollowersIfTheirDisksStall() {
         mountDisks();
         formWithStatusLines(Map.of());

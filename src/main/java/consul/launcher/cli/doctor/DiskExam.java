@@ -16,7 +16,8 @@ public record DiskExam(LauncherContext context, DoctorReport report) {
             report.problem(
                     "disk",
                     "a disk has stalled, and Consul has waited " + WriteProbe.PATIENCE.toSeconds() + " s for it",
-                    "look at the volume of its data directory; see " + Docs.runbook("stalled-disk"));
+                    "look at the volumes of its data directory, its log file and TMPDIR; see "
+                            + Docs.runbook("stalled-disk"));
             report.skipped("data", "no file is checked while the disk stalls");
         }
         return hasStalled;

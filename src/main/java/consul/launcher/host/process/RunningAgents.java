@@ -96,20 +96,41 @@ public final class RunningAgents {
     /// @param proc where the proc file system is mounted
     public static List<Agent> all(Path proc) {
         List<Agent> agents = new ArrayList<>();
-        try {
-            for (Path process : DirectoryListing.of(proc)) {
-                if (!isProcess(process)) {
-                    continue;
-                }
-                List<String> words = commandLine(process.resolve("cmdline"));
-                if (isAgent(words)) {
-                    agents.add(new Agent(process, words.subList(2, words.size())));
-                }
+        for (Path process : processes(proc)) {
+            List<String> words = commandLine(process.resolve("cmdline"));
+            if (isAgent(words)) {
+                agents.add(new Agent(process, words.subList(2, words.size())));
             }
+        }
+        return agents;
+    }
+
+    /// The processes of Consul that are ending, and have lost their command line. A killed one stays so for as long as
+    /// one of its threads waits for a disk.
+    public static List<Path> ending(Path proc) {
+        return processes(proc).stream()
+                .filter(RunningAgents::isNamedConsul)
+                .filter(process -> commandLine(process.resolve("cmdline")).isEmpty())
+                .toList();
+    }
+
+    private static List<Path> processes(Path proc) {
+        try {
+            return DirectoryListing.of(proc).stream()
+                    .filter(RunningAgents::isProcess)
+                    .toList();
         } catch (IOException e) {
             return List.of();
         }
-        return agents;
+    }
+
+    private static boolean isNamedConsul(Path process) {
+        try {
+            return Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1)
+                    .equals("consul\n");
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /// Empty for a process that is gone, or whose parent is outside the container.

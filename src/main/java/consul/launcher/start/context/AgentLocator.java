@@ -72,11 +72,12 @@ public final class AgentLocator {
     }
 
     /// Whether that process waits this long for a disk. Then even a read of a cached file can wait, to store its access
-    /// time, and no signal ends a command that waits there.
+    /// time, and no signal ends a command that waits there. If there is no such process, a killed Consul counts.
     public static boolean waitsForDisk(LauncherContext context, Duration time) {
-        return process(context)
-                .filter(agent -> DiskWait.lasts(agent.process(), time))
-                .isPresent();
+        List<Path> processes = process(context)
+                .map(agent -> List.of(agent.process()))
+                .orElseGet(() -> RunningAgents.ending(context.proc()));
+        return processes.stream().anyMatch(process -> DiskWait.lasts(process, time));
     }
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns
