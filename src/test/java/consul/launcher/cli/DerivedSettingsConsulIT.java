@@ -81,6 +81,8 @@ final class DerivedSettingsConsulIT {
             server tuned   | bootstrap=true autopilot.min_quorum=0 performance.raft_multiplier=2 limits.http_max_conns_per_client=9 dns_config.use_cache=false discovery_max_stale="1s" leave_on_terminate=false | Bootstrap=true; AutopilotMinQuorum=0; ConsulRaftElectionTimeout=2s; HTTPMaxConnsPerClient=9; DNSUseCache=false; DiscoveryMaxStale=1s; LeaveOnTerm=false |
             client tuned   | node_name="own" advertise_addr="127.0.0.1" retry_join=["127.0.0.3"] retry_max=9 | NodeName=own; AdvertiseAddrLAN=127.0.0.1; RetryJoinLAN=127.0.0.3; RetryJoinIntervalLAN=30s |
             client tuned   | use_streaming_backend=true advertise_reconnect_timeout="20s" ui_config.dir="/" | UseStreamingBackend=true; AdvertiseReconnectTimeout=20s | new
+            client tuned   | limits.rpc_max_burst=7 | RPCClientTimeout=7s; HTTPMaxConnsPerClient=300 | new
+            server tuned   | limits.rpc_client_timeout="30s" | RPCClientTimeout=30s | new
             server acl tls tuned | -dev | HTTPAddrs=tcp://127.0.0.1:8500; ACLsEnabled=false; HTTPSPort=-1 |
             """;
 
@@ -175,6 +177,7 @@ final class DerivedSettingsConsulIT {
                         "CONSUL_STALE_LOOKUPS", "true",
                         "CONSUL_MAX_CONNS_PER_CLIENT", "300",
                         "CONSUL_RECONNECT_TIMEOUT", "15m",
+                        "CONSUL_RPC_CLIENT_TIMEOUT", "7s",
                         "CONSUL_LEAVE", "always",
                         "CONSUL_UI", "true");
             default -> throw new IllegalArgumentException(group);

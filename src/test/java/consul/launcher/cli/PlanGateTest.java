@@ -15,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `plan` as the gate before a deployment.
@@ -51,6 +52,7 @@ final class PlanGateTest {
                 "SERVER CONSUL_LAUNCH_HOOK=hook AWS_ENDPOINT_URL_AUTO_SCALING=nowhere",
                 "SERVER CONSUL_SNAPSHOT_URL=s3://bucket AWS_USE_FIPS_ENDPOINT=maybe",
                 "CONSUL_RECONNECT_TIMEOUT=soon",
+                "CONSUL_RPC_CLIENT_TIMEOUT=7ms",
                 "TAG_KEY=cluster"
             })
     void failsForAWrongValueThatTurnsAWantedFeatureOff(String variables) {
@@ -94,6 +96,18 @@ final class PlanGateTest {
         line.err.assertHas(lastName(invalid));
         line.err.assertHas("did you mean CONSUL_SNAPSHOT_URL");
         PlannedAgent.of(home, line.variables).says(lastName(invalid)).says("did you mean CONSUL_SNAPSHOT_URL");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SERVER                           | as the leader, this server is killed if its disk stalls for 20 s
+            SERVER CONSUL_LAUNCHER_MODE=exec | CONSUL_DISK_STALL_TIMEOUT not used: with CONSUL_LAUNCHER_MODE=exec
+            CONSUL_SERVER=false              | CONSUL_DISK_STALL_TIMEOUT not used: it is for servers
+            """)
+    void saysWhetherAStalledLeaderIsKilled(String variables, String note) {
+        assertEquals(0, plan(variables + " CONSUL_DISK_STALL_TIMEOUT=20s"), line.err::toString);
+
+        line.out.assertHas(note);
     }
 
     /// @param variables `NAME=VALUE`, or `SERVER` for those of a server

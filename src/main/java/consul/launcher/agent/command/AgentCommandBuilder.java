@@ -18,6 +18,7 @@ import static consul.launcher.agent.config.ConsulOption.RECONNECT_TIMEOUT;
 import static consul.launcher.agent.config.ConsulOption.RETRY_INTERVAL;
 import static consul.launcher.agent.config.ConsulOption.RETRY_JOIN;
 import static consul.launcher.agent.config.ConsulOption.RETRY_MAX;
+import static consul.launcher.agent.config.ConsulOption.RPC_CLIENT_TIMEOUT;
 import static consul.launcher.agent.config.ConsulOption.RPC_HANDSHAKE_TIMEOUT;
 import static consul.launcher.agent.config.ConsulOption.SERVER;
 import static consul.launcher.agent.config.ConsulOption.UI;
@@ -87,6 +88,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
                 requested(lookups::staleReads).unless(DISCOVERY_MAX_STALE),
                 requested(lookups::reconnectTimeout).unless(RECONNECT_TIMEOUT),
                 requested(lookups::maxConnections).unless(MAX_CONNECTIONS),
+                requested(lookups::rpcClientTimeout).unless(RPC_CLIENT_TIMEOUT),
                 automatic(lookups::idleRpcStreams).unless(RPC_HANDSHAKE_TIMEOUT));
     }
 

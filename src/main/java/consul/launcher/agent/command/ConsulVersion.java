@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The version of the Consul binary.
-public record ConsulVersion(int major, int minor) {
+public record ConsulVersion(int major, int minor, int patch) {
 
     private static final List<String> COMMAND = List.of("consul", "version");
-    private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})");
+    private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})\\.?([0-9]{0,4})");
 
     /// Runs `consul version`. Empty if that fails; the start reports a Consul that can't be run.
     public static Optional<ConsulVersion> ask(CommandRunner runner) {
@@ -25,8 +25,10 @@ public record ConsulVersion(int major, int minor) {
             if (!version.find()) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    new ConsulVersion(Integer.parseInt(version.group(1)), Integer.parseInt(version.group(2))));
+            int major = Integer.parseInt(version.group(1));
+            int minor = Integer.parseInt(version.group(2));
+            int patch = version.group(3).isEmpty() ? 0 : Integer.parseInt(version.group(3));
+            return Optional.of(new ConsulVersion(major, minor, patch));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -34,7 +36,7 @@ public record ConsulVersion(int major, int minor) {
 
     /// As [#ask], but assumes a current Consul if the binary doesn't report its version.
     public static ConsulVersion askOrCurrent(CommandRunner runner) {
-        return ask(runner).orElse(new ConsulVersion(2, 0));
+        return ask(runner).orElse(new ConsulVersion(2, 0, 0));
     }
 
     /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its
@@ -72,5 +74,10 @@ public record ConsulVersion(int major, int minor) {
 
     public boolean isBefore(int otherMajor, int otherMinor) {
         return major < otherMajor || (major == otherMajor && minor < otherMinor);
+    }
+
+    /// Whether this is that patch release, or a later one of the same series.
+    boolean hasPatch(int otherMajor, int otherMinor, int otherPatch) {
+        return major == otherMajor && minor == otherMinor && patch >= otherPatch;
     }
 }

@@ -67,6 +67,30 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         return List.of(Flag.of(Variables.CONSUL_MAX_CONNS_PER_CLIENT.origin(), "-hcl=" + setting));
     }
 
+    /// Without a limit, a request to a dead server hangs until the connection's keepalive fails, for up to 40 s. That
+    /// is too long for the renewal of a session.
+    List<Flag> rpcClientTimeout() {
+        Optional<Duration> timeout = agent.variables().value(Variables.CONSUL_RPC_CLIENT_TIMEOUT);
+        if (timeout.isEmpty()) {
+            return List.of();
+        }
+        if (!hasRpcClientTimeout(host.version().get())) {
+            diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT
+                    + " has no effect: it needs Consul 1.11.11, 1.12.6, 1.13.3 or newer");
+            return List.of();
+        }
+        String setting = "limits{rpc_client_timeout=\"" + timeout.get().toMillis() + "ms\"}";
+        return List.of(Flag.of(Variables.CONSUL_RPC_CLIENT_TIMEOUT.origin(), "-hcl=" + setting));
+    }
+
+    /// Consul refuses to start with a key that it lacks. Three series got this one at once (hashicorp/consul#14965).
+    private static boolean hasRpcClientTimeout(ConsulVersion version) {
+        return !version.isBefore(1, 14)
+                || version.hasPatch(1, 13, 3)
+                || version.hasPatch(1, 12, 6)
+                || version.hasPatch(1, 11, 11);
+    }
+
     /// Since Consul 2.0.4 a server closes an RPC stream that is idle for as long as its handshake timeout, and a write
     /// that a client sends on that stream fails (hashicorp/consul#23923). Builds before 2.0 was released are 1.23.
     List<Flag> idleRpcStreams() {

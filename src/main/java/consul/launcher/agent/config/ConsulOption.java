@@ -28,6 +28,7 @@ public enum ConsulOption {
     DISCOVERY_MAX_STALE("discovery_max_stale"),
     RECONNECT_TIMEOUT("advertise_reconnect_timeout"),
     RPC_HANDSHAKE_TIMEOUT("limits.rpc_handshake_timeout"),
+    RPC_CLIENT_TIMEOUT("limits.rpc_client_timeout"),
     MAX_CONNECTIONS("limits.http_max_conns_per_client");
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.

@@ -241,6 +241,14 @@ public final class Variables {
             .onlyFor(Variable.Users.SERVERS)
             .addTo(ALL);
 
+    public static final Variable<Duration> CONSUL_RPC_CLIENT_TIMEOUT = declare(
+                    "CONSUL_RPC_CLIENT_TIMEOUT", ValueTypes.timeOfAtLeast(1), Part.AGENT)
+            .meaning("how long the agent waits for [a server's answer](availability.md#requests-to-a-dead-server);"
+                    + " if unset, 60 s")
+            .remedy("set it to a time of at least 1s, for example 7s")
+            .ifWrong(CONSULS_DEFAULT)
+            .addTo(ALL);
+
     public static final Variable<Duration> CONSUL_DISK_STALL_TIMEOUT = declare(
                     "CONSUL_DISK_STALL_TIMEOUT",
                     ValueTypes.timeOfAtLeast(AgentSettings.SHORTEST_STALL_SECONDS),

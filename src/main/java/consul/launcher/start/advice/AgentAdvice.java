@@ -16,6 +16,7 @@ import consul.launcher.start.context.LauncherContext;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +52,10 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
         warnOfUser(settings, context.credentials());
         warnOfUnreadableTlsFiles();
         noteFiles();
+        settings.agent()
+                .value(Variables.CONSUL_DISK_STALL_TIMEOUT)
+                .ifPresent(timeout -> diagnostics.note(
+                        effectOfStall(timeout, settings.container().mode())));
         new PrivilegedPortCheck(context, user, diagnostics).run(agent.explicit());
         new PersistedTokenCheck(agent.explicit(), secrets, diagnostics).run(data);
         warnOfOtherKeyring(new Keyring(data), secrets);
@@ -137,6 +142,18 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
                     .ifPresent(fault ->
                             diagnostics.warn(fault + ", or " + cache.get().by()));
         }
+    }
+
+    private String effectOfStall(Duration timeout, Mode mode) {
+        String unused = Variables.CONSUL_DISK_STALL_TIMEOUT + " not used: ";
+        if (!agent.isServer()) {
+            return unused + "it is for servers";
+        }
+        if (mode == Mode.EXEC) {
+            return unused + "with CONSUL_LAUNCHER_MODE=exec no launcher keeps running to watch the disk";
+        }
+        return "as the leader, this server is killed if its disk stalls for " + timeout.toSeconds() + " s ("
+                + Variables.CONSUL_DISK_STALL_TIMEOUT + ")";
     }
 
     private void noteFiles() {

@@ -57,6 +57,7 @@ public final class VersionPrefetch implements AutoCloseable {
         return command.flags().contains("-server")
                 || settings.agent().server().orElse(false)
                 || settings.agent().value(Variables.CONSUL_RECONNECT_TIMEOUT).isPresent()
+                || settings.agent().value(Variables.CONSUL_RPC_CLIENT_TIMEOUT).isPresent()
                 || settings.security().managesAcls()
                 || TlsPlanner.isAskedFor(settings.environment());
     }

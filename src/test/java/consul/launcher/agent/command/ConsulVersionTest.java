@@ -51,8 +51,8 @@ final class ConsulVersionTest {
         });
 
         assertEquals(Optional.empty(), ConsulVersion.ask(runner));
-        assertEquals(Optional.of(new ConsulVersion(1, 8)), ConsulVersion.ask(runner));
-        assertEquals(Optional.of(new ConsulVersion(1, 8)), ConsulVersion.ask(runner));
+        assertEquals(Optional.of(new ConsulVersion(1, 8, 7)), ConsulVersion.ask(runner));
+        assertEquals(Optional.of(new ConsulVersion(1, 8, 7)), ConsulVersion.ask(runner));
         assertEquals(2, calls.get());
     }
 

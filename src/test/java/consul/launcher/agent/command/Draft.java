@@ -37,8 +37,8 @@ public final class Draft {
 
     /// @param line variables as NAME=VALUE, then `agent`, then arguments. Besides the launcher's variables: `here`,
     ///     the addresses of the network interfaces, the instance's without; `card`, those of network cards;
-    ///     `network`, the task's network mode; `minor`, of Consul's version; and `data=none` where the data
-    ///     directory is empty
+    ///     `network`, the task's network mode; `minor` and `patch`, of Consul's version; and `data=none` where the
+    ///     data directory is empty
     public static Draft of(String line) {
         Draft draft = new Draft();
         List<String> words = WordSplitter.split(line);
@@ -100,7 +100,8 @@ public final class Draft {
         List<String> here = List.of(variables.getOrDefault("here", "10.0.0.5").split(","));
         List<String> cards = List.of(variables.getOrDefault("card", "none").split(","));
         boolean hasNodeId = !variables.containsKey("data");
-        var version = new ConsulVersion(1, Integer.parseInt(variables.getOrDefault("minor", "21")));
+        int minor = Integer.parseInt(variables.getOrDefault("minor", "21"));
+        var version = new ConsulVersion(1, minor, Integer.parseInt(variables.getOrDefault("patch", "0")));
         Host host = new Host(
                 here::contains,
                 cards::contains,

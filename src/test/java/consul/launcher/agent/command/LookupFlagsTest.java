@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.agent.config.AgentArguments;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LookupFlagsTest {
 
@@ -16,6 +18,7 @@ final class LookupFlagsTest {
     private static final String MULTIPLIER = "-hcl=performance{raft_multiplier=1}";
     private static final String IDLE_STREAMS = "-hcl=limits{rpc_handshake_timeout=\"0s\"}";
     private static final String CONNECTIONS = "-hcl=limits{http_max_conns_per_client=900}";
+    private static final String RPC_TIMEOUT = "-hcl=limits{rpc_client_timeout=\"6500ms\"}";
 
     @Test
     void derivesNoneWithoutItsVariable() {
@@ -98,6 +101,34 @@ final class LookupFlagsTest {
     }
 
     @Test
+    void setsTheRpcClientTimeoutOfAnyAgentUnlessTheUserDoes() {
+        String client = "CONSUL_RPC_CLIENT_TIMEOUT=6.5s agent";
+        String own = "{\"limits\": {\"rpc_client_timeout\": \"30s\"}}";
+
+        assertEquals(List.of(RPC_TIMEOUT), settings(client));
+        assertEquals(List.of(RPC_TIMEOUT), settings(client + " -server"));
+        assertEquals(List.of(), settings(Draft.of(client).set("CONSUL_LOCAL_CONFIG", own)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 12, false",
+        "11, 10, false",
+        "11, 11, true",
+        "12, 5, false",
+        "12, 6, true",
+        "13, 2, false",
+        "13, 3, true",
+        "14, 0, true"
+    })
+    void passesTheRpcClientTimeoutOnlyToAConsulThatHasIt(int minor, int patch, boolean hasIt) {
+        Draft draft = Draft.of("CONSUL_RPC_CLIENT_TIMEOUT=6.5s minor=" + minor + " patch=" + patch + " agent");
+
+        assertEquals(hasIt ? List.of(RPC_TIMEOUT) : List.of(), settings(draft));
+        assertEquals(!hasIt, draft.notes().toString().contains("CONSUL_RPC_CLIENT_TIMEOUT has no effect"));
+    }
+
+    @Test
     void keepsTheIdleRpcStreamsOfACurrentServerOpenUnlessTheUserSetsTheTimeout() {
         String server = "minor=23 agent -server";
         String own = "{\"limits\": {\"rpc_handshake_timeout\": \"30s\"}}";
@@ -111,7 +142,15 @@ final class LookupFlagsTest {
     @Test
     void showsThemUnmasked() {
         List<String> flags = List.of(
-                CACHE, MAX_AGE, STALE, RECONNECT, CONNECTIONS, MULTIPLIER, IDLE_STREAMS, AgentArguments.NO_BOOTSTRAP);
+                CACHE,
+                MAX_AGE,
+                STALE,
+                RECONNECT,
+                CONNECTIONS,
+                MULTIPLIER,
+                RPC_TIMEOUT,
+                IDLE_STREAMS,
+                AgentArguments.NO_BOOTSTRAP);
 
         assertEquals(flags, SecretMasker.wordsForPrograms(flags));
     }
