@@ -21,7 +21,9 @@ import java.util.Objects;
 final class ComparedRun implements AutoCloseable {
 
     private static final Duration QUIET_TIME = Duration.ofSeconds(15);
-    private static final Duration STALL = Duration.ofMinutes(1);
+
+    /// The length of a stall, and of the long freeze. Consul gives a silent connection up within 40 s.
+    private static final Duration HANG = Duration.ofMinutes(1);
 
     /// Raft's and gossip's timers are random, so one election says little.
     private static final int FREEZES = 5;
@@ -132,6 +134,33 @@ final class ComparedRun implements AutoCloseable {
         add(Figure.FREEZE_WRITE_GAP, longestGap(writes));
     }
 
+    /// After a short freeze the leader still answers the requests that hang, which a dead one never does.
+    void freezeLeaderForLong() {
+        awaitSoundCluster();
+        LocalAgent leader = stage.instances().leader();
+        countLosses(Figure.LONG_FREEZE_LOST_LOCKS, Figure.LONG_FREEZE_SLOWEST_READ, () -> {
+            leader.signalConsul("STOP");
+            stage.faults().letPass(HANG);
+            leader.signalConsul("CONT");
+        });
+    }
+
+    /// Measures what applications at the clients and the followers lose by a fault of the leader.
+    private void countLosses(Figure lostLocks, Figure slowestRead, Runnable fault) {
+        List<LocalAgent> others = new ArrayList<>(cluster.clients());
+        others.addAll(stage.servers());
+        others.remove(stage.instances().leader());
+        try (var locks = new LockLoad(stage.cluster().consul());
+                var reads = new ReadLoad(cluster.clients())) {
+            locks.acquireAt(others);
+            fault.run();
+            // A session ends two TTLs after the election, which can come late in the fault.
+            stage.faults().letPass(LockLoad.TTL);
+            add(lostLocks, locks.lost());
+            add(slowestRead, reads.slowest());
+        }
+    }
+
     void mountDisks() {
         for (LocalAgent.Spec server : stage.instances().firstServers()) {
             disks.put(server, new StallingDisk(stage.cluster(), server));
@@ -145,9 +174,11 @@ final class ComparedRun implements AutoCloseable {
         List<WriteLoad> writes = startWrites();
         try {
             awaitSuccess(writes);
-            disk.stall();
-            stage.faults().letPass(STALL);
-            disk.resume();
+            countLosses(Figure.STALL_LOST_LOCKS, Figure.STALL_SLOWEST_READ, () -> {
+                disk.stall();
+                stage.faults().letPass(HANG);
+                disk.resume();
+            });
             awaitSoundCluster();
         } finally {
             writes.forEach(WriteLoad::close);

@@ -22,7 +22,13 @@ enum Figure {
 
     FREEZE_WRITE_GAP(Event.FREEZE, "seconds without a write"),
 
+    LONG_FREEZE_LOST_LOCKS(Event.LONG_FREEZE, "locks lost, of " + LockLoad.HOLDERS),
+    LONG_FREEZE_SLOWEST_READ(Event.LONG_FREEZE, "seconds of the slowest read"),
+
     STALL_WRITE_GAP(Event.STALL, "seconds without a write"),
+    STALL_LOST_LOCKS(Event.STALL, "locks lost, of " + LockLoad.HOLDERS),
+    STALL_SLOWEST_READ(Event.STALL, "seconds of the slowest read"),
+
     LOST_WRITES(Event.ALL, "lost writes"),
     FOREIGN_ANSWERS(Event.ALL, "answers with a foreign address");
 
@@ -31,6 +37,7 @@ enum Figure {
         SERVERS("the servers are deployed"),
         CLIENTS("the clients are deployed"),
         FREEZE("the leader freezes"),
+        LONG_FREEZE("the leader freezes for a minute"),
         STALL("the leader's disk stalls for a minute"),
         ALL("all events");
 

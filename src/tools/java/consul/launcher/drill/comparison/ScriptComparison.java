@@ -18,6 +18,7 @@ public final class ScriptComparison {
             ComparedRun::deployServers,
             ComparedRun::deployClients,
             ComparedRun::freezeLeaders,
+            ComparedRun::freezeLeaderForLong,
             ComparedRun::countLostWrites,
             ComparedRun::countForeignAnswers);
 
