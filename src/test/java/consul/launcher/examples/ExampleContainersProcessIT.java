@@ -55,6 +55,13 @@ final class ExampleContainersProcessIT {
     }
 
     @Test
+    void agentsGiveUpOnADeadServerWithinHalfALocksTtl() {
+        for (JsonNode agent : containers(each -> isAgent(each))) {
+            assertEquals("7s", variable(agent, "CONSUL_RPC_CLIENT_TIMEOUT"), agent::toString);
+        }
+    }
+
+    @Test
     void clientsOfAnInstanceLeaveWithIt() {
         for (JsonNode client : containers(each -> isClient(each) && each.has("mountPoints"))) {
             assertEquals("with-instance", variable(client, "CONSUL_LEAVE"), client::toString);
