@@ -100,7 +100,7 @@ final class PlanGateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            SERVER                           | as the leader, this server is killed if its disk stalls for 20 s
+            SERVER                           | as the leader, this server may be killed if its disk stalls for 20 s
             SERVER CONSUL_LAUNCHER_MODE=exec | CONSUL_DISK_STALL_TIMEOUT not used: with CONSUL_LAUNCHER_MODE=exec
             CONSUL_SERVER=false              | CONSUL_DISK_STALL_TIMEOUT not used: it is for servers
             """)

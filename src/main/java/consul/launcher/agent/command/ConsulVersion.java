@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /// The version of the Consul binary.
 public record ConsulVersion(int major, int minor, int patch) {
 
+    static final ConsulVersion CURRENT = new ConsulVersion(2, 0, 0);
+
     private static final List<String> COMMAND = List.of("consul", "version");
     private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})\\.?([0-9]{0,4})");
 
@@ -36,7 +38,7 @@ public record ConsulVersion(int major, int minor, int patch) {
 
     /// As [#ask], but assumes a current Consul if the binary doesn't report its version.
     public static ConsulVersion askOrCurrent(CommandRunner runner) {
-        return ask(runner).orElse(new ConsulVersion(2, 0, 0));
+        return ask(runner).orElse(CURRENT);
     }
 
     /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its

@@ -3,6 +3,7 @@ package consul.launcher.agent.command;
 import consul.launcher.common.variable.Sourced;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
 /// @param name the host name
 /// @param data the agent's data directory
 /// @param foundServers the addresses of servers that the launcher knows, where Consul may be unable to ask EC2
-/// @param version of the Consul binary; asked only where a flag depends on it
+/// @param reportedVersion of the Consul binary; asked only where a flag depends on it
 public record Host(
         Predicate<String> hasAddress,
         Predicate<String> isOnPhysicalInterface,
@@ -27,7 +28,12 @@ public record Host(
         String name,
         Path data,
         Sourced<List<String>> foundServers,
-        Supplier<ConsulVersion> version) {
+        Supplier<Optional<ConsulVersion>> reportedVersion) {
+
+    /// Assumes a current Consul if the binary doesn't report its version.
+    ConsulVersion version() {
+        return reportedVersion.get().orElse(ConsulVersion.CURRENT);
+    }
 
     public enum Network {
         /// Metadata or the advertise address shows whose network it is, or it is the container's own.

@@ -34,7 +34,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
             diagnostics.note(NOT_FOR_DNS + noStaleReads.get().by() + " is false");
             return List.of();
         }
-        Optional<String> fault = agent.faultOfDnsCache(host.version());
+        Optional<String> fault = agent.faultOfDnsCache(host::version);
         if (fault.isPresent()) {
             diagnostics.warn(NOT_FOR_DNS + fault.get());
             return List.of();
@@ -74,9 +74,12 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         if (timeout.isEmpty()) {
             return List.of();
         }
-        if (!hasRpcClientTimeout(host.version().get())) {
+        if (host.reportedVersion()
+                .get()
+                .filter(LookupFlags::hasRpcClientTimeout)
+                .isEmpty()) {
             diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT
-                    + " has no effect: it needs Consul 1.11.11, 1.12.6, 1.13.3 or newer");
+                    + " has no effect: 'consul version' must report 1.11.11, 1.12.6, 1.13.3 or newer");
             return List.of();
         }
         String setting = "limits{rpc_client_timeout=\"" + timeout.get().toMillis() + "ms\"}";
@@ -94,7 +97,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
     /// Since Consul 2.0.4 a server closes an RPC stream that is idle for as long as its handshake timeout, and a write
     /// that a client sends on that stream fails (hashicorp/consul#23923). Builds before 2.0 was released are 1.23.
     List<Flag> idleRpcStreams() {
-        if (!agent.isServer() || host.version().get().isBefore(1, 23)) {
+        if (!agent.isServer() || host.version().isBefore(1, 23)) {
             return List.of();
         }
         Origin origin = Origin.byDefault("keeps idle RPC streams open");
@@ -107,7 +110,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         if (timeout.isEmpty()) {
             return List.of();
         }
-        if (agent.mayBeServer() || host.version().get().isBefore(1, 9)) {
+        if (agent.mayBeServer() || host.version().isBefore(1, 9)) {
             diagnostics.note(
                     Variables.CONSUL_RECONNECT_TIMEOUT + " not used: it needs a client of Consul 1.9 or newer");
             return List.of();

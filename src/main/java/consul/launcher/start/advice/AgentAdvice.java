@@ -152,7 +152,7 @@ public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics di
         if (mode == Mode.EXEC) {
             return unused + "with CONSUL_LAUNCHER_MODE=exec no launcher keeps running to watch the disk";
         }
-        return "as the leader, this server is killed if its disk stalls for " + timeout.toSeconds() + " s ("
+        return "as the leader, this server may be killed if its disk stalls for " + timeout.toSeconds() + " s ("
                 + Variables.CONSUL_DISK_STALL_TIMEOUT + ")";
     }
 

@@ -184,7 +184,7 @@ final class AgentPlanner {
                 context.hostName(),
                 data,
                 foundServers,
-                () -> ConsulVersion.askOrCurrent(context.runner()));
+                () -> ConsulVersion.ask(context.runner()));
     }
 
     private List<Flag> directoryFlags(SetupPlanner.Plan setup) {

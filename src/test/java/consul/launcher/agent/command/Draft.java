@@ -37,8 +37,8 @@ public final class Draft {
 
     /// @param line variables as NAME=VALUE, then `agent`, then arguments. Besides the launcher's variables: `here`,
     ///     the addresses of the network interfaces, the instance's without; `card`, those of network cards;
-    ///     `network`, the task's network mode; `minor` and `patch`, of Consul's version; and `data=none` where the
-    ///     data directory is empty
+    ///     `network`, the task's network mode; `minor` and `patch`, of Consul's version; `version=none` where
+    ///     Consul doesn't report it; and `data=none` where the data directory is empty
     public static Draft of(String line) {
         Draft draft = new Draft();
         List<String> words = WordSplitter.split(line);
@@ -111,7 +111,7 @@ public final class Draft {
                 "host",
                 Path.of("/nowhere/consul/data"),
                 new Sourced<>(List.of(), Origin.metadata("no search")),
-                () -> version);
+                () -> variables.containsKey("version") ? Optional.empty() : Optional.of(version));
         return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
 

@@ -129,6 +129,11 @@ final class LookupFlagsTest {
     }
 
     @Test
+    void passesNoRpcClientTimeoutToAConsulOfUnknownVersion() {
+        assertEquals(List.of(), settings("CONSUL_RPC_CLIENT_TIMEOUT=6.5s version=none agent"));
+    }
+
+    @Test
     void keepsTheIdleRpcStreamsOfACurrentServerOpenUnlessTheUserSetsTheTimeout() {
         String server = "minor=23 agent -server";
         String own = "{\"limits\": {\"rpc_handshake_timeout\": \"30s\"}}";
