@@ -16,6 +16,7 @@ final class VersionPrefetchTest {
             agent -server        | BOOTSTRAP_EXPECT         | 3       | true
             agent                | CONSUL_SERVER            | true    | true
             agent                | CONSUL_RECONNECT_TIMEOUT | 15m     | true
+            agent                | CONSUL_RPC_CLIENT_TIMEOUT | 7s     | true
             agent                | CONSUL_ACL_POLICY        | deny    | true
             agent                | CONSUL_TLS_CA_FILE       | /ca.pem | true
             agent                | CONSUL_STALE_LOOKUPS     | true    | false
