@@ -74,10 +74,8 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         if (timeout.isEmpty()) {
             return List.of();
         }
-        if (host.reportedVersion()
-                .get()
-                .filter(LookupFlags::hasRpcClientTimeout)
-                .isEmpty()) {
+        Optional<ConsulVersion> version = host.reportedVersion().get();
+        if (version.isEmpty() || !hasRpcClientTimeout(version.get())) {
             diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT
                     + " has no effect: 'consul version' must report 1.11.11, 1.12.6, 1.13.3 or newer");
             return List.of();
