@@ -18,6 +18,7 @@ public final class ReadmeFigures {
     /// The README with the figures of that page.
     public static String update(String readme, String page) {
         String servers = behind(page, "the servers are deployed");
+        String stall = behind(page, "the leader's disk stalls for a minute");
         String table = """
 
 
@@ -29,7 +30,9 @@ public final class ReadmeFigures {
                 | | fewest voters, running or not | %s |
                 | the clients are deployed | time without the local API | %s; with a standby %s |
                 | the leader freezes | time without writes | %s |
+                | the leader freezes for a minute | locks lost of 8 / slowest read in seconds | %s |
                 | the leader's disk stalls for a minute | time without writes | %s |
+                | | locks lost of 8 / slowest read in seconds | %s |
                 | two of three servers are lost | time to a leader | by hand | by hand | by hand | %s |
                 | all servers are lost | time from the new servers' start to the restore | by hand | by hand | by hand | %s |
 
@@ -42,10 +45,16 @@ public final class ReadmeFigures {
                         seconds(row(page, "seconds without the local API")),
                         cells(row(page, "no API, longest handover")),
                         seconds(row(behind(page, "the leader freezes"), "seconds without a write")),
-                        seconds(row(behind(page, "the leader's disk stalls for a minute"), "seconds without a write")),
+                        losses(behind(page, "the leader freezes for a minute")),
+                        seconds(row(stall, "seconds without a write")),
+                        losses(stall),
                         seconds(row(page, "seconds from the loss to a leader")),
                         seconds(row(page, "seconds from the new servers' start to the data")));
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
+    }
+
+    private static String losses(String event) {
+        return pairs(row(event, "locks lost, of 8"), row(event, "seconds of the slowest read"));
     }
 
     /// The page from the end of the first cell with this text.
