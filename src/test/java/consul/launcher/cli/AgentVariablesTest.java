@@ -8,6 +8,7 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Variable;
+import consul.launcher.host.container.CommandRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ final class AgentVariablesTest {
 
     private String plan(Variable<?> variable, String... command) {
         CommandLine launcher = VariableSamples.launcherWith(variable, home);
+        launcher.help = new CommandRunner.Result(0, "Consul v1.22.0");
         assertEquals(0, launcher.run(home, "", "plan", command), launcher.err::toString);
         return launcher.out.toString();
     }

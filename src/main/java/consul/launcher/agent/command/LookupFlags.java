@@ -77,7 +77,7 @@ record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
         Optional<ConsulVersion> version = host.reportedVersion().get();
         if (version.isEmpty() || !hasRpcClientTimeout(version.get())) {
             diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT
-                    + " has no effect: 'consul version' must report 1.11.11, 1.12.6, 1.13.3 or newer");
+                    + " not used: it needs a binary that reports Consul 1.11.11, 1.12.6, 1.13.3 or newer");
             return List.of();
         }
         String setting = "limits{rpc_client_timeout=\"" + timeout.get().toMillis() + "ms\"}";

@@ -125,7 +125,7 @@ final class LookupFlagsTest {
         Draft draft = Draft.of("CONSUL_RPC_CLIENT_TIMEOUT=6.5s minor=" + minor + " patch=" + patch + " agent");
 
         assertEquals(hasIt ? List.of(RPC_TIMEOUT) : List.of(), settings(draft));
-        assertEquals(!hasIt, draft.notes().toString().contains("CONSUL_RPC_CLIENT_TIMEOUT has no effect"));
+        assertEquals(!hasIt, draft.notes().toString().contains("CONSUL_RPC_CLIENT_TIMEOUT not used"));
     }
 
     @Test
