@@ -143,8 +143,12 @@ resource "aws_autoscaling_group" "server" {
   }
 
   lifecycle {
-    # Terraform would replace the group, and all servers at once, for any change of these.
-    ignore_changes = [initial_lifecycle_hook]
+    ignore_changes = [
+      # Terraform would replace the group, and all servers at once, for any change of these.
+      initial_lifecycle_hook,
+      # People suspend them while servers are stopped. If an apply resumed them, the group would delete those servers' disks.
+      suspended_processes,
+    ]
 
     precondition {
       condition     = length(distinct(data.aws_subnet.server[*].availability_zone)) >= 3

@@ -7,7 +7,8 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +29,8 @@ PROTECTIONS = [f"-target={MODULE}aws_s3_bucket_{part}.snapshots" for part in ("p
 OF_A_DEPLOYMENT = ("aws_ecs_task_definition.", "module.server_deployment.terraform_data.succeeded")
 BAD_IMAGE = "registry.example/consul:mistyped"
 TAGS = {"team": "platform"}
+# What the runbook suspends before a server's instance is stopped.
+SUSPENDED = {"HealthCheck", "ReplaceUnhealthy", "InstanceRefresh"}
 ENVIRONMENT = {
     "PATH": os.environ["PATH"],
     "JAVA_HOME": os.environ["JAVA_HOME"],
@@ -57,6 +60,18 @@ def require(holds: object, what: str) -> None:
 
 def aws(service: str) -> Any:
     return boto3.client(service)
+
+
+@contextmanager
+def suspended_processes(group: str) -> Iterator[None]:
+    """Suspends the runbook's processes for a block, which must not resume any."""
+    autoscaling = aws("autoscaling")
+    autoscaling.suspend_processes(AutoScalingGroupName=group, ScalingProcesses=list(SUSPENDED))
+    yield
+    described = autoscaling.describe_auto_scaling_groups(AutoScalingGroupNames=[group])["AutoScalingGroups"][0]
+    resumed = SUSPENDED - {each["ProcessName"] for each in described["SuspendedProcesses"]}
+    require(not resumed, f"it resumes {sorted(resumed)}")
+    autoscaling.resume_processes(AutoScalingGroupName=group, ScalingProcesses=list(SUSPENDED))
 
 
 class Cluster:
@@ -141,6 +156,7 @@ class Life:
             self.the_former_task_definition_stays,
             self.later_deployments_have_the_circuit_breaker,
             self.an_outage_fails_no_apply,
+            self.an_apply_resumes_no_suspended_process,
             self.a_standby_client_gets_only_what_has_worked_in_the_first,
             self.a_read_only_root_is_deployed_once,
             self.tokens_and_the_gossip_key_rotate,
@@ -242,6 +258,10 @@ class Life:
         self.ecs.by_name["new-server"]["runningCount"] = 0
         self.new.apply(log_retention_days=14)
 
+    def an_apply_resumes_no_suspended_process(self) -> None:
+        with suspended_processes("new-server"):
+            self.new.apply()
+
     def a_standby_client_gets_only_what_has_worked_in_the_first(self) -> None:
         require("standby_client" in (WORK / "tried/terraform/variables.tf").read_text(), "the module has no standby")
         first, second = "new-client", "new-client-standby"
@@ -340,7 +360,8 @@ class Life:
         # Since 0.4.0 the circuit breaker is off until the second image. It has to be on, to see whether the upgrade turns it off.
         if not self.has_circuit_breaker("old-server"):
             self.old.apply(image=f"registry.example/consul:{release}")
-        self.require_upgrade(self.old, release)
+        with suspended_processes("old-server"):
+            self.require_upgrade(self.old, release)
 
     def require_upgrade(self, cluster: Cluster, release: str, **changes: object) -> None:
         """Takes a cluster of that release to the module `tried` and to the changed inputs, in one apply."""
