@@ -408,7 +408,7 @@ final class SecureSettingsTest {
         LaunchPlan plan = (LaunchPlan)
                 PlannedAgent.of(home, variables, "Consul v" + version).starts().result();
         for (SetupStep step : plan.invocation().steps()) {
-            step.change().make(CommandRunner.real());
+            step.change().make(CommandRunner.real(), _ -> {});
         }
         return new ObjectMapper().readTree(home.resolve("launcher-secrets.json").toFile());
     }

@@ -114,8 +114,8 @@ final class ConfigurationFiles {
         for (String name : names) {
             Path file = directory.resolve(name);
             if (isOwn(directory) && name.equals(SecretSettings.FILE)) {
-                // Not read, since this start replaces or removes the file. It overrides the empty values of earlier
-                // files.
+                // Not read, since this start replaces or removes the file, unless it is another agent's. It overrides
+                // the empty values of earlier files.
                 emptied.clear();
             } else if (replacesLocalJson && name.equals(ContainerSettings.LOCAL_CONFIG_FILE)) {
                 readText(localJson.get(), name, Variables.CONSUL_LOCAL_CONFIG.name());

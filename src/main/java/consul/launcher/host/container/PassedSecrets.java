@@ -10,25 +10,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The files that Consul reads its secrets from. They are written before the start, and again before a reload if a
 /// `_FILE` secret was rotated.
 public final class PassedSecrets implements SetupStep.Change {
 
-    private final Path file;
+    private final ConfigFile file;
     private final Optional<FileOwner> owner;
 
     private GeneratedConfig config;
 
-    PassedSecrets(Path file, GeneratedConfig config, Optional<FileOwner> owner) {
+    PassedSecrets(ConfigFile file, GeneratedConfig config, Optional<FileOwner> owner) {
         this.file = file;
         this.config = config;
         this.owner = owner;
     }
 
     @Override
-    public void make(CommandRunner runner) throws IOException {
-        write(config);
+    public void make(CommandRunner runner, Consumer<String> warnings) throws IOException {
+        write(config, warnings);
     }
 
     /// Writes the secrets that have changed. A secret that is missing from `later` keeps its value.
@@ -39,9 +40,9 @@ public final class PassedSecrets implements SetupStep.Change {
         }
         try {
             requireSafePath();
-            write(current);
+            write(current, log::warn);
         } catch (IOException e) {
-            log.warn("Consul keeps its old secrets: can't write " + file + " (" + FileErrors.describe(e)
+            log.warn("Consul keeps its old secrets: can't write " + file.path() + " (" + FileErrors.describe(e)
                     + "): make its directory writable, and send HUP again");
             return;
         }
@@ -55,20 +56,21 @@ public final class PassedSecrets implements SetupStep.Change {
     /// Consul's user may have replaced the directory by a link since the start.
     private void requireSafePath() throws IOException {
         if (owner.isPresent()) {
-            FileOwner.resolveTrustedLinks(file.resolveSibling(""));
+            FileOwner.resolveTrustedLinks(file.path().resolveSibling(""));
         }
     }
 
-    private void write(GeneratedConfig content) throws IOException {
+    private void write(GeneratedConfig content, Consumer<String> warnings) throws IOException {
         for (Secret pem : content.tlsFiles()) {
-            ConfigFile.write(tlsDirectory().resolve(pem.key()), pem.value(), owner, ConfigFile.OWNER_ONLY);
+            var pemFile = new ConfigFile(tlsDirectory().resolve(pem.key()), file.writer());
+            pemFile.write(pem.value(), owner, ConfigFile.OWNER_ONLY, warnings);
         }
-        ConfigFile.write(file, content.json(), owner, ConfigFile.OWNER_ONLY);
+        file.write(content.json(), owner, ConfigFile.OWNER_ONLY, warnings);
     }
 
     /// Creates the directory if it is missing. Fails if a link is in its place.
     private Path tlsDirectory() throws IOException {
-        Path directory = file.resolveSibling(GeneratedConfig.TLS_DIRECTORY);
+        Path directory = file.path().resolveSibling(GeneratedConfig.TLS_DIRECTORY);
         if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
         }

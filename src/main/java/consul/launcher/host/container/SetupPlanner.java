@@ -27,14 +27,21 @@ public final class SetupPlanner {
     /// @param steps in the order in which they must be made
     /// @param withheld `-data-dir` or `-config-dir` with the reason, if the directory is unusable and not needed
     /// @param problems what stops the launch
-    public record Plan(List<SetupStep> steps, Map<String, String> withheld, List<Problem> problems) {
+    /// @param warnings of files that another agent has written into the configuration directory
+    public record Plan(
+            List<SetupStep> steps,
+            ConfigWriter writer,
+            Map<String, String> withheld,
+            List<Problem> problems,
+            List<String> warnings) {
 
-        public static final Plan NOTHING = new Plan(List.of(), Map.of(), List.of());
+        public static final Plan NOTHING = new Plan(List.of(), ConfigWriter.NO_AGENT, Map.of(), List.of(), List.of());
     }
 
     private final ContainerSettings settings;
     private final Environment environment;
     private final ProcessCredentials self;
+    private final ConfigWriter writer;
     private final Optional<String> localConfig;
     private final Optional<FileOwner> consul;
     private final DirectoryPlanner directories;
@@ -44,13 +51,20 @@ public final class SetupPlanner {
     private final List<SetupStep> steps = new ArrayList<>();
     private final Map<String, String> withheld = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /// @param owner the user who gets the directories and files
     /// @param localConfig the text for `local.json`
-    public SetupPlanner(Settings settings, ProcessCredentials self, Privileges owner, Optional<String> localConfig) {
+    public SetupPlanner(
+            Settings settings,
+            ProcessCredentials self,
+            Privileges owner,
+            ConfigWriter writer,
+            Optional<String> localConfig) {
         this.settings = settings.container();
         this.environment = settings.environment();
         this.self = self;
+        this.writer = writer;
         this.localConfig = localConfig;
         this.consul = switch (owner) {
             case Privileges.Dropped user -> Optional.of(new FileOwner(user.uid(), user.gid()));
@@ -70,7 +84,7 @@ public final class SetupPlanner {
         configDirectory(localConfig.isEmpty() && secrets.isEmpty() ? Need.READ : Need.WRITE, secrets.secretsAndFiles());
         replaceLocalConfig();
         replaceSecrets(secrets);
-        removeUnusedTlsFiles(secrets);
+        replaceTlsFiles(secrets);
         privilegedPorts();
         return plan();
     }
@@ -110,7 +124,7 @@ public final class SetupPlanner {
     }
 
     private Plan plan() {
-        return new Plan(List.copyOf(steps), Map.copyOf(withheld), List.copyOf(problems));
+        return new Plan(List.copyOf(steps), writer, Map.copyOf(withheld), List.copyOf(problems), List.copyOf(warnings));
     }
 
     private Outcome configuredDataDirectory(Optional<Path> data) {
@@ -168,32 +182,32 @@ public final class SetupPlanner {
         directory.obstacle().ifPresent(why -> withheld.put(flag, why));
     }
 
-    /// Writes `local.json` for an agent, or removes the one that an earlier start wrote.
+    /// Writes `local.json` for an agent, or removes the one that an earlier start of it wrote.
     private void replaceLocalConfig() {
-        Path file = config.resolve(ContainerSettings.LOCAL_CONFIG_FILE);
+        ConfigFile file = file(ContainerSettings.LOCAL_CONFIG_FILE);
         if (localConfig.isEmpty()) {
-            if (ConfigFile.isOwn(file)) {
-                steps.add(SetupStep.remove(
-                        file, "written by the launcher from a CONSUL_LOCAL_CONFIG that is no longer set"));
+            if (ConfigFile.isUnchanged(file.path())) {
+                removeOrWarn(file, "written by the launcher from a CONSUL_LOCAL_CONFIG that is no longer set");
             }
-        } else if (Files.isDirectory(file)) {
+        } else if (Files.isDirectory(file.path())) {
             problems.add(new Problem(
-                    file + " is a directory, as Docker makes one where a file to mount is missing",
+                    file.path() + " is a directory, as Docker makes one where a file to mount is missing",
                     "remove it, or mount the file and unset CONSUL_LOCAL_CONFIG"));
         } else {
+            file.warningIfReplacedBy(localConfig.get()).ifPresent(warnings::add);
             steps.add(writeLocalConfig(file, localConfig.get()));
         }
     }
 
     /// Tries to write `local.json` if it differs. Never removes it, since a running agent may use it.
     private void offerLocalConfig() {
-        Path file = config.resolve(ContainerSettings.LOCAL_CONFIG_FILE);
-        if (localConfig.isPresent() && !ConfigFile.holds(file, localConfig.get())) {
+        ConfigFile file = file(ContainerSettings.LOCAL_CONFIG_FILE);
+        if (localConfig.isPresent() && !file.holds(localConfig.get())) {
             steps.add(writeLocalConfig(file, localConfig.get()).optional());
         }
     }
 
-    private SetupStep writeLocalConfig(Path file, String text) {
+    private SetupStep writeLocalConfig(ConfigFile file, String text) {
         if (consul.isPresent() && !self.canChangeOwners()) {
             // Consul's user can't become the owner, so the file must be readable for all users.
             return SetupStep.writeLocalConfig(file, text, Optional.empty(), SetupStep.Readers.ALL);
@@ -202,26 +216,39 @@ public final class SetupPlanner {
     }
 
     private void replaceSecrets(GeneratedConfig secrets) {
-        Path file = config.resolve(SecretSettings.FILE);
+        ConfigFile file = file(SecretSettings.FILE);
         if (!secrets.isEmpty()) {
+            file.warningIfReplacedBy(secrets.json()).ifPresent(warnings::add);
             steps.add(SetupStep.writeSecrets(file, secrets, consul));
-        } else if (Files.exists(file)) {
-            steps.add(SetupStep.remove(file, "whose variables are no longer set"));
+        } else if (Files.exists(file.path())) {
+            removeOrWarn(file, "whose variables are no longer set");
         }
     }
 
-    private void removeUnusedTlsFiles(GeneratedConfig secrets) {
-        Path directory = config.resolve(GeneratedConfig.TLS_DIRECTORY);
-        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+    /// The step for the secrets writes the files that this agent uses.
+    private void replaceTlsFiles(GeneratedConfig secrets) {
+        if (!Files.isDirectory(config.resolve(GeneratedConfig.TLS_DIRECTORY), LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         for (String name : List.of(GeneratedConfig.AUTHORITY, GeneratedConfig.CERTIFICATE, GeneratedConfig.KEY)) {
-            boolean isUsed =
-                    secrets.tlsFiles().stream().anyMatch(pem -> pem.key().equals(name));
-            if (!isUsed && ConfigFile.isOwn(directory.resolve(name))) {
-                steps.add(SetupStep.remove(directory.resolve(name), "which this agent doesn't use"));
+            ConfigFile file = file(GeneratedConfig.TLS_DIRECTORY + "/" + name);
+            Optional<Secret> used = secrets.tlsFiles().stream()
+                    .filter(pem -> pem.key().equals(name))
+                    .findFirst();
+            if (used.isPresent()) {
+                file.warningIfReplacedBy(used.get().value()).ifPresent(warnings::add);
+            } else if (ConfigFile.isUnchanged(file.path()) && file.isOwn()) {
+                steps.add(SetupStep.remove(file, "which this agent doesn't use"));
             }
         }
+    }
+
+    private void removeOrWarn(ConfigFile file, String why) {
+        file.warningIfKept().ifPresentOrElse(warnings::add, () -> steps.add(SetupStep.remove(file, why)));
+    }
+
+    private ConfigFile file(String name) {
+        return new ConfigFile(config.resolve(name), writer);
     }
 
     private void privilegedPorts() {

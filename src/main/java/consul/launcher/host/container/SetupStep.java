@@ -49,7 +49,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
 
     /// Makes the change.
     public interface Change {
-        void make(CommandRunner runner) throws IOException;
+        void make(CommandRunner runner, Consumer<String> warnings) throws IOException;
     }
 
     private static final String CAPABILITY = "cap_net_bind_service=+ep";
@@ -64,7 +64,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
     /// @return the problem that ends the start
     public Optional<Problem> apply(CommandRunner runner, Consumer<String> warnings) {
         try {
-            change.make(runner);
+            change.make(runner, warnings);
             return Optional.empty();
         } catch (IOException e) {
             String what = "can't " + description() + ": " + FileErrors.describe(e);
@@ -83,43 +83,45 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
     }
 
     static SetupStep createDirectory(Path path, Optional<FileOwner> owner) {
-        return new SetupStep(Action.CREATE_DIRECTORY, path, owned(owner), true, mount(path), _ -> create(path, owner));
+        return new SetupStep(
+                Action.CREATE_DIRECTORY, path, owned(owner), true, mount(path), (_, _) -> create(path, owner));
     }
 
     static SetupStep changeOwner(Path path, FileOwner owner) {
-        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, true, mount(path), _ -> {
+        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, true, mount(path), (_, _) -> {
             owner.chownDirectory(path);
             DataDirectoryLock.chownToDirectoryOwner(path);
         });
     }
 
     /// @param why what the file is
-    static SetupStep remove(Path file, String why) {
-        return new SetupStep(Action.REMOVE, file, ", " + why, false, "remove " + file, _ -> ConfigFile.remove(file));
+    static SetupStep remove(ConfigFile file, String why) {
+        Path path = file.path();
+        return new SetupStep(Action.REMOVE, path, ", " + why, false, "remove " + path, (_, _) -> file.removeIfOwn());
     }
 
     /// Creates the directory too, if no earlier step has.
-    static SetupStep writeLocalConfig(Path file, String content, Optional<FileOwner> owner, Readers readers) {
-        Path directory = file.resolveSibling("");
+    static SetupStep writeLocalConfig(ConfigFile file, String content, Optional<FileOwner> owner, Readers readers) {
+        Path directory = file.path().resolveSibling("");
         return new SetupStep(
                 Action.WRITE,
-                file,
+                file.path(),
                 " from CONSUL_LOCAL_CONFIG, mode " + readers.octal + owned(owner),
                 true,
                 "make its directory writable, or put the configuration there as a file ("
                         + FileOwner.describe(FileOwner.nearestExisting(directory)) + ")",
-                _ -> {
+                (_, warnings) -> {
                     if (!Files.isDirectory(directory)) {
                         create(directory, owner);
                     }
-                    ConfigFile.write(file, content, owner, readers.permissions);
+                    file.write(content, owner, readers.permissions, warnings);
                 });
     }
 
-    static SetupStep writeSecrets(Path file, GeneratedConfig secrets, Optional<FileOwner> owner) {
+    static SetupStep writeSecrets(ConfigFile file, GeneratedConfig secrets, Optional<FileOwner> owner) {
         return new SetupStep(
                 Action.WRITE,
-                file,
+                file.path(),
                 " (" + secrets + "), mode 0600" + owned(owner),
                 true,
                 "make the configuration directory writable for the launcher, which as root needs the capabilities CHOWN"
@@ -136,7 +138,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 true,
                 "allow the capabilities SETFCAP and NET_BIND_SERVICE and a root file system that isn't read-only, or unset"
                         + " CONSUL_ALLOW_PRIVILEGED_PORTS and use ports above 1023",
-                runner -> {
+                (runner, _) -> {
                     CommandRunner.Result result = runner.run(List.of("setcap", CAPABILITY, binary.toString()));
                     if (result.exitCode() != 0) {
                         throw new IOException("exit code " + result.exitCode() + ", "

@@ -41,16 +41,15 @@ final class CheckHandover {
     private final LaunchPlan plan;
     private final LauncherContext context;
     private final Log log;
-    private final Path directory;
-    private final Path file;
+    private final ConfigFile file;
     private final CheckCopies copies;
 
     CheckHandover(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
         this.context = context;
         this.log = context.log();
-        this.directory = context.settings().container().configDirectory().value();
-        this.file = directory.resolve(FILE);
+        Path directory = context.settings().container().configDirectory().value();
+        this.file = new ConfigFile(directory.resolve(FILE), plan.invocation().writer());
         this.copies = new CheckCopies(new DataFiles(plan.dataDirectory()));
     }
 
@@ -117,7 +116,7 @@ final class CheckHandover {
     private void define(Map<String, ObjectNode> definitions) throws IOException {
         ObjectNode configuration = Json.newObject();
         configuration.putArray("checks").addAll(definitions.values());
-        ConfigFile.writeSecret(file, configuration.toString(), plan.invocation().privileges());
+        file.writeSecret(configuration.toString(), plan.invocation().privileges(), log::warn);
     }
 
     private void finishOnceRead() {
@@ -141,8 +140,8 @@ final class CheckHandover {
         }
         try {
             // The definitions go first: with them, a reload would delete the stored checks again.
-            if (Files.exists(file)) {
-                Files.delete(file);
+            if (Files.exists(file.path())) {
+                file.removeIfOwn();
             }
             copies.putBack();
         } catch (IOException e) {

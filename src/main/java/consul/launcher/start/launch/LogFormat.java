@@ -3,12 +3,13 @@ package consul.launcher.start.launch;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.variable.Origin;
-import consul.launcher.host.container.ConfigFile;
 import consul.launcher.host.container.ContainerCommand;
+import consul.launcher.start.plan.OwnConfiguration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class LogFormat {
     private LogFormat() {}
 
     /// @param arguments the container's arguments
-    static boolean isJson(List<String> arguments, ContainerSettings settings) {
+    static boolean isJson(List<String> arguments, Settings settings) {
         // Consul's help isn't needed to recognise an agent.
         ContainerCommand command = ContainerCommand.parse(arguments, _ -> "");
         if (!command.startsAgent()) {
@@ -29,26 +30,18 @@ final class LogFormat {
         return Booleans.ofGo(value).orElse(false);
     }
 
-    private static ExplicitSettings read(ContainerCommand command, ContainerSettings settings) {
-        Path directory = settings.configDirectory().value();
+    private static ExplicitSettings read(ContainerCommand command, Settings settings) {
+        Path directory = settings.container().configDirectory().value();
+        Optional<String> localJson = new OwnConfiguration(command, settings).localJson();
         if (command.kind() == ContainerCommand.Kind.AGENT) {
-            return ExplicitSettings.read(command.flags(), flagsInVariables(settings), directory, localJson(settings));
+            return ExplicitSettings.read(command.flags(), flagsInVariables(settings.container()), directory, localJson);
         }
         ExplicitSettings given = ExplicitSettings.of(command.flags());
         String named = given.value("-config-dir").orElse("");
         if (Path.of(named).equals(directory)) {
-            return ExplicitSettings.read(command.flags(), List.of(), directory, localJson(settings));
+            return ExplicitSettings.read(command.flags(), List.of(), directory, localJson);
         }
         return given;
-    }
-
-    /// What `local.json` will hold after the set-up, which removes the file of an earlier start.
-    private static Optional<String> localJson(ContainerSettings settings) {
-        Path file = settings.configDirectory().value().resolve(ContainerSettings.LOCAL_CONFIG_FILE);
-        if (settings.localConfig().isEmpty() && ConfigFile.isOwn(file)) {
-            return Optional.of("");
-        }
-        return settings.localConfig();
     }
 
     /// `CONSUL_BIND` and `CONSUL_CLIENT` may hold any flag.

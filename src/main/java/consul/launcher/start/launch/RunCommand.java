@@ -98,7 +98,7 @@ public final class RunCommand {
 
     /// Any problem ends the launch here, before anything is changed.
     private LaunchPlan plan(List<String> arguments) {
-        log.setJson(LogFormat.isJson(arguments, context.settings().container()));
+        log.setJson(LogFormat.isJson(arguments, context.settings()));
         return takeover.plan(arguments);
     }
 
@@ -114,7 +114,7 @@ public final class RunCommand {
         // Directories come first, since only one that exists can be locked.
         for (SetupStep step : plan.invocation().steps()) {
             if (step.action() == SetupStep.Action.CREATE_DIRECTORY) {
-                apply(step);
+                apply(step, plan);
             }
         }
         Optional<String> conflict = data.claim();
@@ -127,7 +127,7 @@ public final class RunCommand {
         }
         for (SetupStep step : plan.invocation().steps()) {
             if (step.action() != SetupStep.Action.CREATE_DIRECTORY) {
-                apply(step);
+                apply(step, plan);
             }
         }
         new CheckHandover(plan, context).finish();
@@ -135,10 +135,17 @@ public final class RunCommand {
         return true;
     }
 
-    private void apply(SetupStep step) {
-        Optional<Problem> problem = step.apply(context.runner(), log::warn);
+    private void apply(SetupStep step, LaunchPlan plan) {
+        Optional<Problem> problem = step.apply(context.runner(), warning -> warnIfNew(warning, plan));
         if (problem.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, problem.get().line());
+        }
+    }
+
+    /// The plan's warnings are logged already.
+    private void warnIfNew(String warning, LaunchPlan plan) {
+        if (!plan.warnings().contains(warning)) {
+            log.warn(warning);
         }
     }
 

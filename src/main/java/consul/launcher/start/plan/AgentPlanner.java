@@ -8,13 +8,11 @@ import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.Host;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
-import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.container.AddressFlags;
-import consul.launcher.host.container.ConfigFile;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.GeneratedConfig;
 import consul.launcher.host.container.NetworkInterfaces;
@@ -49,6 +47,7 @@ final class AgentPlanner {
     private final LauncherContext context;
     private final Settings settings;
     private final IdentityLookup metadata;
+    private final ContainerCommand command;
     private final List<String> arguments;
     private final LaunchProblems problems;
     private final Diagnostics diagnostics;
@@ -59,6 +58,7 @@ final class AgentPlanner {
         this.context = context;
         this.settings = context.settings();
         this.metadata = metadata;
+        this.command = command;
         this.arguments = command.flags();
         this.problems = problems;
         this.diagnostics = problems.diagnostics();
@@ -83,7 +83,7 @@ final class AgentPlanner {
 
         // What the container needs for it.
         Privileges user = container.user();
-        ContainerPlanner.DataLocation location = container.dataLocation(addressFlags);
+        DataLocation location = DataLocation.of(command, settings.container(), addressFlags);
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
@@ -130,6 +130,7 @@ final class AgentPlanner {
                 Stream.concat(flags.stream(), deferral.stream()).toList(),
                 user,
                 setup.steps(),
+                setup.writer(),
                 execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
@@ -150,11 +151,7 @@ final class AgentPlanner {
     /// Reads the configuration as it will be after the set-up.
     private AgentDefinition readDefinition(List<Flag> addressFlags) {
         Path directory = settings.container().configDirectory().value();
-        Optional<String> localJson = settings.container().localConfig();
-        if (localJson.isEmpty() && ConfigFile.isOwn(directory.resolve(ContainerSettings.LOCAL_CONFIG_FILE))) {
-            // The set-up removes the file that an earlier start wrote.
-            localJson = Optional.of("");
-        }
+        Optional<String> localJson = new OwnConfiguration(command, settings).localJson();
         return new AgentDefinition(
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }

@@ -3,16 +3,14 @@ package consul.launcher.start.plan;
 import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ConfigurationText;
-import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.ConfigWriter;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.GeneratedConfig;
 import consul.launcher.host.container.MissingDirectory;
 import consul.launcher.host.container.Privileges;
-import consul.launcher.host.container.ProcessCredentials;
 import consul.launcher.host.container.SetupPlanner;
 import consul.launcher.host.container.UserChoice;
 import consul.launcher.host.process.ExecCommand;
@@ -41,33 +39,9 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
         return UserChoice.forConsul(settings.container(), context.credentials(), context.etc(), settings.environment());
     }
 
-    /// The agent's data directory, read from its command line as Consul will read it.
-    ///
-    /// @param addressFlags those of `CONSUL_BIND` and `CONSUL_CLIENT`, which may hold any flag
-    DataLocation dataLocation(List<Flag> addressFlags) {
-        Path configured = context.settings().container().dataDirectory().value();
-        List<String> arguments = new ArrayList<>();
-        if (command.kind() == ContainerCommand.Kind.AGENT) {
-            arguments.add("-data-dir=" + configured);
-            arguments.addAll(Flag.wordsOf(addressFlags));
-        }
-        if (command.startsAgent()) {
-            arguments.addAll(command.flags());
-        }
-        return new DataLocation(ExplicitSettings.dataDirectory(arguments), configured);
-    }
-
-    /// @param ofConsul empty if Consul gets no data directory
-    record DataLocation(Optional<Path> ofConsul, Path configured) {
-
-        Path directory() {
-            return ofConsul.orElse(configured);
-        }
-    }
-
     SetupPlanner.Plan setupForAgent(
             AgentDefinition agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
-        var planner = new SetupPlanner(context.settings(), context.credentials(), user, localConfigForAgent());
+        SetupPlanner planner = planner(user, localConfigForAgent());
         if (agent.role().isEmpty()) {
             return SetupPlanner.Plan.NOTHING;
         }
@@ -81,22 +55,28 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
     }
 
     SetupPlanner.Plan setupForOtherCommand(Privileges user) {
-        ProcessCredentials self = context.credentials();
         Optional<String> localConfig = localConfigForOtherCommand();
         if (command.runsConsul()) {
-            return reported(new SetupPlanner(context.settings(), self, user, localConfig).forConsulCommand());
+            return reported(planner(user, localConfig).forConsulCommand());
         }
         if (localConfig.isEmpty()) {
             return SetupPlanner.Plan.NOTHING;
         }
         // A wrapper may start an agent, which must be able to read the file. The wrapper itself doesn't run as
         // Consul's user, so problems with that user don't stop it.
-        Privileges owner = self.canChangeOwners() ? consulUser().privileges() : user;
-        return reported(new SetupPlanner(context.settings(), self, owner, localConfig).forOtherProgram());
+        Privileges owner =
+                context.credentials().canChangeOwners() ? consulUser().privileges() : user;
+        return reported(planner(owner, localConfig).forOtherProgram());
+    }
+
+    private SetupPlanner planner(Privileges owner, Optional<String> localConfig) {
+        ConfigWriter writer = new OwnConfiguration(command, context.settings()).writer();
+        return new SetupPlanner(context.settings(), context.credentials(), owner, writer, localConfig);
     }
 
     private SetupPlanner.Plan reported(SetupPlanner.Plan setup) {
         problems.add(LaunchProblem.Kind.DIRECTORY, setup.problems());
+        setup.warnings().forEach(problems.diagnostics()::warn);
         return setup;
     }
 

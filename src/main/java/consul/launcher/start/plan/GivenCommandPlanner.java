@@ -62,7 +62,7 @@ final class GivenCommandPlanner {
         }
 
         Privileges user = container.user();
-        ContainerPlanner.DataLocation location = container.dataLocation(List.of());
+        DataLocation location = DataLocation.of(command, settings.container(), List.of());
         Path data = location.directory();
         SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, new GeneratedConfig());
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
@@ -108,7 +108,7 @@ final class GivenCommandPlanner {
     /// Another command of Consul, or another program. The launcher always replaces itself with such a command.
     LaunchPlanResult planOther() {
         Privileges user = container.user();
-        Path data = container.dataLocation(List.of()).directory();
+        Path data = DataLocation.of(command, settings.container(), List.of()).directory();
         SetupPlanner.Plan setup = container.setupForOtherCommand(user);
         if (problems.hasProblems()) {
             return problems.refuse(Optional.empty(), data, Discovery.NONE);
@@ -128,7 +128,7 @@ final class GivenCommandPlanner {
         ExecCommand execution = ContainerPlanner.execution(user, command.added(), command.given())
                 .followedBy(Flag.wordsOf(flags));
         return new LaunchPlan.Invocation(
-                command.startsAgent(), mode, command.words(), flags, user, setup.steps(), execution);
+                command.startsAgent(), mode, command.words(), flags, user, setup.steps(), setup.writer(), execution);
     }
 
     private void warnOfUnusedVariables() {

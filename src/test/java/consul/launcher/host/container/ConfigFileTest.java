@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,17 +25,40 @@ final class ConfigFileTest {
     @Test
     void knowsItsOwnFileUntilItIsChanged() throws IOException {
         Path file = Files.writeString(directory.resolve("local.json"), "{}\n");
-        assertFalse(ConfigFile.isOwn(file));
+        assertFalse(ConfigFile.isUnchanged(file));
 
-        ConfigFile.write(file, "{}", Optional.empty(), "rw-r-----");
+        write(of("server"), "{}");
 
-        assertTrue(ConfigFile.isOwn(file));
+        assertTrue(ConfigFile.isUnchanged(file));
         // As a volume is copied or restored.
         Path copy = Files.copy(file, directory.resolve("copy.json"), StandardCopyOption.COPY_ATTRIBUTES);
-        assertTrue(ConfigFile.isOwn(copy));
+        assertTrue(ConfigFile.isUnchanged(copy));
         assertEquals("{}\n", Files.readString(file));
         Files.writeString(file, "{ }");
-        assertFalse(ConfigFile.isOwn(file));
+        assertFalse(ConfigFile.isUnchanged(file));
+    }
+
+    /// As when two agents start together, and each has planned before the other writes.
+    @Test
+    void looksAtTheWriterAgainWhenItRemovesOrReplacesAFile() throws IOException {
+        write(of("server"), "{}");
+
+        of("client").removeIfOwn();
+        List<String> warnings = write(of("client"), "{ }");
+
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.getFirst().contains("is from another agent (server)"), warnings::toString);
+    }
+
+    private ConfigFile of(String agent) {
+        return new ConfigFile(directory.resolve("local.json"), new ConfigWriter(agent, directory.resolve(agent)));
+    }
+
+    /// Returns the warnings.
+    private static List<String> write(ConfigFile file, String content) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        file.write(content, Optional.empty(), "rw-r-----", warnings::add);
+        return warnings;
     }
 
     @Test

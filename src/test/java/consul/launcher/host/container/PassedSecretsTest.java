@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,7 +76,7 @@ final class PassedSecretsTest {
     @Test
     @NeedsRoot
     void givesTheKeyAndItsDirectoryToConsulsUserAtTheStart() throws IOException {
-        new PassedSecrets(file(), config("token", "key"), Optional.of(CONSUL)).make(_ -> fail());
+        new PassedSecrets(at(file()), config("token", "key"), Optional.of(CONSUL)).make(_ -> fail(), Assertions::fail);
 
         assertEquals(CONSUL, FileOwner.of(keyFile()));
         assertEquals(CONSUL, FileOwner.of(keyFile().resolveSibling("")));
@@ -86,7 +87,7 @@ final class PassedSecretsTest {
     void writesNoSecretThroughALinkOfConsulsUser(@TempDir Path ofRoot) throws IOException {
         Path planted = Files.createSymbolicLink(directory.resolve("config"), ofRoot);
         CONSUL.chown(planted);
-        var secrets = new PassedSecrets(planted.resolve("secrets.json"), gossipKey("old"), Optional.of(CONSUL));
+        var secrets = new PassedSecrets(at(planted.resolve("secrets.json")), gossipKey("old"), Optional.of(CONSUL));
 
         secrets.renew(gossipKey("new"), log.log());
 
@@ -99,7 +100,11 @@ final class PassedSecretsTest {
     }
 
     private PassedSecrets passed(GeneratedConfig config) {
-        return new PassedSecrets(file(), config, Optional.empty());
+        return new PassedSecrets(at(file()), config, Optional.empty());
+    }
+
+    private static ConfigFile at(Path path) {
+        return new ConfigFile(path, ConfigWriter.NO_AGENT);
     }
 
     private static GeneratedConfig config(String token, String key) {

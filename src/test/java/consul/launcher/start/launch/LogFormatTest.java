@@ -32,7 +32,6 @@ final class LogFormatTest {
         List<String> arguments =
                 List.of(command.replace("DIR", config.toString()).split(" "));
 
-        assertEquals(
-                isJson, LogFormat.isJson(arguments, Settings.read(environment).container()));
+        assertEquals(isJson, LogFormat.isJson(arguments, Settings.read(environment)));
     }
 }
