@@ -69,7 +69,8 @@ final class DoctorCommand {
         Optional<WriteExam> write = beginWrite(words);
         boolean hasDiskStalled = new DiskExam(context, report).run();
         if (hasDiskStalled) {
-            write.ifPresent(WriteExam::run);
+            // The role is in files on that disk.
+            write.ifPresent(exam -> exam.run(AgentRole.SERVER));
         } else {
             checkEverything(words, write);
         }

@@ -130,7 +130,7 @@ final class StatusSurvey {
                 setup.variablesWithoutEffect(),
                 hasFailed ? Optional.of(leader.describe()) : Optional.empty(),
                 Member.nameAt(leaderAddress, answers.knownMembers()),
-                write,
+                isServer && !answers.isFromClient() ? write : write.onClient(),
                 late,
                 otherCluster.join(),
                 hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(context).in(answers));

@@ -10,9 +10,11 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ApiFeature;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -102,11 +104,17 @@ final class AgentAccessPoll {
     /// An answer that has no information about rules, as when ACLs are off, also ends the check.
     private void checkRules(String node) {
         ApiAnswer<Set<AclRule>> answer = agent.lacking(ApiFeature.rules(features), node);
-        if ((answer instanceof ApiAnswer.Denied && awaitsAgentToken()) || awaitsPrimary(answer)) {
+        Optional<Problem> forbidden = ApiFeature.withForbiddenWrites(features).filter(_ -> answer.forbidsWrites());
+        if (forbidden.isPresent()) {
+            warn(forbidden.get().line());
+            features.stream().map(ApiFeature::observeForbiddenWrites).forEach(observations);
+            return;
+        }
+        if ((answer.isTokenDenied() && awaitsAgentToken()) || awaitsPrimary(answer)) {
             backoff.failed();
             return;
         }
-        if (answer instanceof ApiAnswer.Denied) {
+        if (answer.isTokenDenied()) {
             warn(ApiFeature.withUnknownToken(features) + ": " + ApiFeature.REMEDY);
             features.stream().map(ApiFeature::observeUnknownToken).forEach(observations);
             return;

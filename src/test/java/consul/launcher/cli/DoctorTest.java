@@ -664,7 +664,7 @@ final class DoctorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "200, '[{\"Allow\":true},{\"Allow\":false},{\"Allow\":true}]', problem, 'finding lost servers by their tag needs agent = \"write\"'",
+        "200, '[{\"Allow\":true},{\"Allow\":false},{\"Allow\":true}]', problem, 'finding lost servers by their tag needs agent_prefix \"\" { policy = \"write\" }'",
         "200, '[{\"Allow\":true},{\"Allow\":true},{\"Allow\":true}]', ok, has the ACL rules",
         "401, ACL support disabled, ok, or there are no ACLs",
         "403, ACL not found, problem, Consul doesn't know the launcher's token",
@@ -675,6 +675,12 @@ final class DoctorTest {
         assertEquals(state.equals("problem") ? 1 : 0, doctor(), this::said);
         assertTrue(line("token").startsWith(state) && line("token").contains(seen), this::said);
         assertEquals(state.equals("problem"), line("token").contains("CONSUL_HTTP_TOKEN_FILE"), this::said);
+    }
+
+    @Test
+    void namesTheSettingThatForbidsTheLaunchersWrites() {
+        answers.put("/v1/internal/acl/authorize", reply(403, "Access is restricted"));
+        assertProblem("http_config", "can't work: http_config.allow_write_http_from forbids", "127.0.0.0/8");
     }
 
     private int doctor(String... words) {

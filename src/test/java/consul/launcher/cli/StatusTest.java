@@ -10,6 +10,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.MockServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -327,6 +328,16 @@ final class StatusTest {
 
         assertTrue(text.contains("the HTTP API of " + follower.name + " can't be read"), text);
         assertFalse(text.contains("another cluster"), text);
+    }
+
+    @Test
+    void callsItNormalThatAClientMayNotWrite() {
+        own.isServer = false;
+        own.next.put("/v1/txn", MockServers.reply(409, "Permission denied"));
+
+        String text = status().text();
+
+        assertTrue(text.contains("not checked: the token may not write, which is normal on a client"), text);
     }
 
     @Test

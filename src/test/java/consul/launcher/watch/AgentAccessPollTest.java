@@ -56,9 +56,9 @@ final class AgentAccessPollTest extends WithWatch {
         agent.keys.put(AUTHORIZE, allowed(true, false, false, true));
         watch(AgentRole.SERVER);
         awaitLog("the launcher's token lacks rules: ");
-        log.assertHas("leaving at the end of the instance needs agent = \"write\";"
-                + " quorum recovery needs node = \"read\";"
-                + " finding lost servers by their tag needs agent = \"write\", node = \"read\":"
+        log.assertHas("leaving at the end of the instance needs agent_prefix \"\" { policy = \"write\" };"
+                + " quorum recovery needs node_prefix \"\" { policy = \"read\" };"
+                + " finding lost servers by their tag needs agent_prefix \"\" { policy = \"write\" }, node_prefix \"\" { policy = \"read\" }:"
                 + " set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE");
 
         agent.keys.put(AUTHORIZE, allowed(true, true, true, true));
@@ -77,8 +77,25 @@ final class AgentAccessPollTest extends WithWatch {
         awaitLog("Consul doesn't know the launcher's token: quorum recovery");
     }
 
+    @Test
+    void namesTheSettingThatForbidsItsWritesAndOnlyTheFeaturesThatWrite() {
+        features = EnumSet.of(ApiFeature.LEAVE, ApiFeature.LAUNCH_HOOK);
+        agent.next.put(AUTHORIZE, reply(403, "Access is restricted"));
+        watch(AgentRole.SERVER);
+        awaitLog("[WARN]");
+        log.assertHas("leaving at the end of the instance can't work: http_config.allow_write_http_from");
+        assertFalse(log.has("token"), log::toString);
+    }
+
     @ParameterizedTest
-    @CsvSource({"200, '[{\"Allow\": true}]'", "404, ''", "401, ACL support disabled", "500, oops"})
+    @CsvSource({
+        "200, '[{\"Allow\": true}]'",
+        "404, ''",
+        "401, ACL support disabled",
+        "403, Endpoint is blocked by agent configuration",
+        "403, Access is restricted",
+        "500, oops"
+    })
     void saysNothingOfRulesWhereNothingIsKnownOfThem(int status, String body) {
         features = EnumSet.of(ApiFeature.RECOVERY);
         agent.next.put(AUTHORIZE, reply(status, body));

@@ -91,7 +91,7 @@ public record AclClient(ConsulClient agent) {
     private ApiAnswer<Boolean> knowsAt(String path, String token) {
         ApiRequest request = get(path).withToken(token).accepting(401); // ACLs are off
         ApiAnswer<Headers> answer = agent.transport().headers(request);
-        return answer instanceof ApiAnswer.Denied ? new ApiAnswer.Ok<>(false) : answer.map(_ -> true);
+        return answer.isTokenDenied() ? new ApiAnswer.Ok<>(false) : answer.map(_ -> true);
     }
 
     private boolean isLocal(String token) {

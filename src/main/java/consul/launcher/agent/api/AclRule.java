@@ -24,9 +24,19 @@ public enum AclRule {
         this.access = access;
     }
 
-    /// As in a policy, without a name: `agent = "read"`.
+    /// As in a policy, for all names: `agent_prefix "" { policy = "read" }`.
     public String text() {
-        return resource + " = \"" + access + "\"";
+        boolean hasNames = !resource.equals("acl") && !resource.equals("operator");
+        return hasNames ? text(resource + "_prefix", "", access) : resource + " = \"" + access + "\"";
+    }
+
+    /// A rule as in a policy: `key_prefix "app/" { policy = "write" }`.
+    public static String text(String resource, String name, String access) {
+        return resource + " \"" + name + "\" { policy = \"" + access + "\" }";
+    }
+
+    public boolean isWrite() {
+        return access.equals("write");
     }
 
     /// Asks the agent which of these rules a token has.

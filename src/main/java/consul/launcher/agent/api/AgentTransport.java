@@ -196,17 +196,18 @@ final class AgentTransport {
             Http http = route == RequestRoute.LOCAL_AGENT
                     ? endpoint.http()
                     : endpoint.http().connectingWithin(OTHER_HOST_CONNECTION);
+            ApiAnswer<T> answer = new Denied<>(request.rule());
             for (String token : endpoint.tokens().forRequest(request, route)) {
                 if (denials.isStillDenied(request, token, this)) {
                     continue;
                 }
-                ApiAnswer<T> answer = attempt.send(http, endpoint.toHttp(request, token), timeoutOf(request));
+                answer = attempt.send(http, endpoint.toHttp(request, token), timeoutOf(request));
                 denials.note(request, token, answer);
                 if (!(answer instanceof Denied)) {
                     return answer;
                 }
             }
-            return byFallback(request, attempt).orElse(new Denied<>(request.rule()));
+            return byFallback(request, attempt).orElse(answer);
         } catch (IOException e) {
             boolean isRefused = e instanceof HttpException failure && failure.kind() == HttpException.Kind.REFUSED;
             return isRefused ? byFallback(request, attempt).orElseGet(() -> unreachable(e)) : unreachable(e);
@@ -244,7 +245,7 @@ final class AgentTransport {
 
     private static <T> ApiAnswer<T> refusal(ApiRequest request, int status, String body) {
         if (status == 401 || status == 403) {
-            return new Denied<>(request.rule());
+            return new Denied<>(request.rule(), HttpRestriction.in(body));
         }
         // Without that timeout the request would still hang, and a write may yet be applied. So this is no refusal.
         if (status == 500 && body.contains(ApiAnswer.RPC_TIMED_OUT)) {

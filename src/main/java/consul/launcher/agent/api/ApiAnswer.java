@@ -25,10 +25,15 @@ public sealed interface ApiAnswer<T> {
     /// that changes anything was sent to it.
     record Foreign<T>(String why) implements ApiAnswer<T> {}
 
-    /// The token is missing or lacks a rule.
+    /// The token is missing or lacks a rule, or the agent's `http_config` forbids the request.
     ///
     /// @param rule the ACL rule that the call needs, such as `operator = "read"`
-    record Denied<T>(String rule) implements ApiAnswer<T> {}
+    /// @param restriction empty if the token is the cause
+    record Denied<T>(String rule, Optional<HttpRestriction> restriction) implements ApiAnswer<T> {
+        public Denied(String rule) {
+            this(rule, Optional.empty());
+        }
+    }
 
     /// The agent returned an error: there is no leader, its version lacks the endpoint, or it had an internal error.
     ///
@@ -61,6 +66,20 @@ public sealed interface ApiAnswer<T> {
         return isLate() && describe().contains(RPC_TIMED_OUT);
     }
 
+    /// What has forbidden the request whatever its token; empty for any other outcome.
+    default Optional<HttpRestriction> restriction() {
+        return Optional.empty();
+    }
+
+    default boolean forbidsWrites() {
+        return restriction().equals(Optional.of(HttpRestriction.WRITES));
+    }
+
+    /// Whether another token might be allowed.
+    default boolean isTokenDenied() {
+        return this instanceof Denied && restriction().isEmpty();
+    }
+
     default boolean isRefusedWith(int httpStatus) {
         return this instanceof Refused<T> refused && refused.status() == httpStatus;
     }
@@ -81,7 +100,10 @@ public sealed interface ApiAnswer<T> {
             case Ok(T value) -> String.valueOf(value);
             case Unreachable<T> unreachable -> unreachable.why();
             case Foreign(String why) -> why;
-            case Denied(String rule) -> "permission denied: the token needs " + rule;
+            case Denied(String rule, Optional<HttpRestriction> restriction) ->
+                restriction
+                        .map(it -> it.cause() + ": " + it.remedy())
+                        .orElse("permission denied: the token needs " + rule);
             case Refused(int status, String text) -> "HTTP " + status + " " + text;
         };
     }

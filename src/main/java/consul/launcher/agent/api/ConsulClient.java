@@ -168,7 +168,7 @@ public final class ConsulClient {
     /// The status of each of the agent's checks that the token may see, by the check's id.
     public ApiAnswer<Map<String, String>> checkStatuses(Duration limit) {
         ApiRequest request =
-                get("/v1/agent/checks").needing("service = \"read\"").within(limit);
+                get("/v1/agent/checks").needing(AclRule.SERVICE_READ).within(limit);
         return transport.json(request, checks -> {
             Map<String, String> statuses = new HashMap<>();
             for (JsonNode check : checks) {

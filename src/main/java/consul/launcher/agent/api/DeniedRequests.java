@@ -17,12 +17,8 @@ final class DeniedRequests {
     private static final String UNKNOWN_TOKEN = "ACL not found";
     private static final Pattern NOT_ALLOWED = Pattern.compile("\"Allow\": ?false");
 
-    /// Consul's answers if its `http_config` forbids the question, which is a POST. It logs those too.
-    private static final List<String> FORBIDDEN_QUESTION =
-            List.of("Access is restricted", "Endpoint is blocked", ApiAnswer.FORBIDDEN_ON_SOCKET);
-
     private static final Pattern KEY_READ = Pattern.compile("/v1/kv/([^?]+)\\?raw.*");
-    private static final Pattern SERVICE_RULE = Pattern.compile("service \"([^\"]+)\" = \"write\"");
+    private static final Pattern SERVICE_RULE = Pattern.compile("service \"([^\"]+)\" .*\"write\".*");
 
     private record Denial(Permission permission, String token) {}
 
@@ -56,7 +52,8 @@ final class DeniedRequests {
                 .withToken(token)
                 .accepting(403);
         String answer = agent.text(question).describe();
-        if (FORBIDDEN_QUESTION.stream().anyMatch(answer::contains)) {
+        // The question is a POST, which `http_config` may forbid. Consul logs that too.
+        if (HttpRestriction.in(answer).isPresent() || answer.contains(ApiAnswer.FORBIDDEN_ON_SOCKET)) {
             isQuestionForbidden = true;
         }
         return answer.contains(UNKNOWN_TOKEN) || NOT_ALLOWED.matcher(answer).find();

@@ -20,8 +20,8 @@ final class EmptyWriteRoute implements Interceptor {
     /// Short, since a firewall may drop that address.
     private static final int CONNECT_MILLIS = 250;
 
-    /// Consul's answer to an address that `http_config.allow_write_http_from` lacks.
-    private static final String RESTRICTED = "Access is restricted";
+    /// Enough to recognise an [HttpRestriction].
+    private static final int PEEKED_BYTES = 64;
 
     /// Kept, since Consul logs each such refusal.
     private volatile boolean isRestricted;
@@ -47,7 +47,8 @@ final class EmptyWriteRoute implements Interceptor {
     }
 
     private Optional<Response> unlessRestricted(Response response) throws IOException {
-        if (!response.peekBody(RESTRICTED.length()).string().equals(RESTRICTED)) {
+        String body = response.peekBody(PEEKED_BYTES).string();
+        if (!HttpRestriction.in(body).equals(Optional.of(HttpRestriction.WRITES))) {
             return Optional.of(response);
         }
         isRestricted = true;

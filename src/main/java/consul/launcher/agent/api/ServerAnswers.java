@@ -62,9 +62,11 @@ public record ServerAnswers(
     /// Whether the local agent is a client, and a server hasn't answered it. That says nothing about the servers'
     /// access to each other.
     public boolean isFromClientWithoutAccess() {
-        boolean isClient =
-                self instanceof ApiAnswer.Ok(AgentReport own) && own.raftId().isEmpty();
-        return isClient && !byServer.values().stream().allMatch(ApiAnswer.Ok.class::isInstance);
+        return isFromClient() && !byServer.values().stream().allMatch(ApiAnswer.Ok.class::isInstance);
+    }
+
+    public boolean isFromClient() {
+        return self instanceof ApiAnswer.Ok(AgentReport own) && own.raftId().isEmpty();
     }
 
     /// The servers that are alive in gossip, and whose answer hasn't come in time.

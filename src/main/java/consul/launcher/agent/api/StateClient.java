@@ -34,9 +34,9 @@ public record StateClient(ConsulClient agent) {
     public static final String RESTORE_WAITS = "consul-launcher/restore-waits";
 
     /// The ACL rule for the launcher's keys.
-    public static final String KEYS = "key_prefix \"consul-launcher/\" = \"write\"";
+    public static final String KEYS = AclRule.text("key_prefix", "consul-launcher/", "write");
 
-    private static final String SESSIONS = "session = \"write\"";
+    private static final String SESSIONS = AclRule.text("session_prefix", "", "write");
 
     /// A check-and-set that always fails, since raft's first entry is never a key.
     private static final String EMPTY_WRITE = """
@@ -117,7 +117,7 @@ public record StateClient(ConsulClient agent) {
 
     /// The top-level keys and directories. A directory ends with a slash.
     public ApiAnswer<List<String>> keys() {
-        ApiRequest request = get("/v1/kv/?keys&separator=/&consistent").needing("key_prefix \"\" = \"list\"");
+        ApiRequest request = get("/v1/kv/?keys&separator=/&consistent").needing(AclRule.text("key_prefix", "", "list"));
         return orIfNotFound(agent.transport().list(request, Json::text), List.of());
     }
 
@@ -146,7 +146,7 @@ public record StateClient(ConsulClient agent) {
 
     /// The ids of the agent's own services.
     public ApiAnswer<List<String>> localServices() {
-        ApiRequest request = get("/v1/agent/services").needing("service = \"read\"");
+        ApiRequest request = get("/v1/agent/services").needing(AclRule.SERVICE_READ);
         return agent.transport()
                 .json(
                         request,
@@ -184,7 +184,7 @@ public record StateClient(ConsulClient agent) {
     }
 
     private ApiAnswer<Boolean> isUnchanged(String entry) {
-        ApiRequest request = get("/v1/config/" + entry + "?consistent").needing("service = \"read\"");
+        ApiRequest request = get("/v1/config/" + entry + "?consistent").needing(AclRule.SERVICE_READ);
         Json.Mapper<Boolean> unchanged = json -> Json.number(json, "CreateIndex") == Json.number(json, "ModifyIndex");
         return orIfNotFound(agent.transport().json(request, unchanged), false);
     }

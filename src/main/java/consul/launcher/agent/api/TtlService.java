@@ -61,6 +61,6 @@ record TtlService(ConsulClient agent, String name) {
     }
 
     private String rule() {
-        return "service \"" + name + "\" = \"write\"";
+        return AclRule.text("service", name, "write");
     }
 }

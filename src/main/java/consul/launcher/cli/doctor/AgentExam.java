@@ -105,7 +105,7 @@ public record AgentExam(
         reportLeader(diagnosis.patient().knownLeader().orElseThrow());
         reportHealth(diagnosis);
         WriteResult write =
-                begunWrite.orElseGet(() -> new WriteExam(agent, report)).run();
+                begunWrite.orElseGet(() -> new WriteExam(agent, report)).run(role);
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
             var probe = new StallProbe(agent, dataDirectory(arguments));

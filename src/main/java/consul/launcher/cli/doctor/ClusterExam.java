@@ -69,6 +69,7 @@ record ClusterExam(
     private void checkToken(Set<ApiFeature> features) {
         String node = agent.self() instanceof ApiAnswer.Ok(AgentSelf self) ? self.nodeName() : "";
         ApiAnswer<Set<AclRule>> answer = agent.lacking(ApiFeature.rules(features), node);
+        Optional<Problem> forbidden = ApiFeature.withForbiddenWrites(features).filter(_ -> answer.forbidsWrites());
         if (answer instanceof ApiAnswer.Ok(Set<AclRule> lacking)) {
             features.forEach(feature -> protections.add(feature.observe(lacking)));
             if (lacking.isEmpty()) {
@@ -76,7 +77,10 @@ record ClusterExam(
             } else {
                 report.problem("token", ApiFeature.withoutRules(features, lacking), ApiFeature.REMEDY);
             }
-        } else if (answer instanceof ApiAnswer.Denied<?>) {
+        } else if (forbidden.isPresent()) {
+            features.forEach(feature -> protections.add(feature.observeForbiddenWrites()));
+            report.problem("http_config", forbidden.get());
+        } else if (answer.isTokenDenied()) {
             features.forEach(feature -> protections.add(feature.observeUnknownToken()));
             report.problem("token", ApiFeature.withUnknownToken(features), ApiFeature.REMEDY);
         } else {

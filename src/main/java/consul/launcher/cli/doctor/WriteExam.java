@@ -6,6 +6,7 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Docs;
 import consul.launcher.watch.status.WriteOutage;
 import consul.launcher.watch.status.WriteProbe;
@@ -39,10 +40,10 @@ public final class WriteExam {
         early = probe.ask(leader, deadline);
     }
 
-    public WriteResult run() {
+    public WriteResult run(AgentRole role) {
         String leader = agent.leader().toOptional().orElse("");
         WriteResult result = early.works() ? early : probe.ask(leader);
-        switch (result) {
+        switch (role == AgentRole.CLIENT ? result.onClient() : result) {
             case WriteResult.Committed _ -> report.ok(TOPIC, "a write goes through raft");
             case WriteResult.NotChecked write -> report.unchecked(TOPIC, write.describe());
             case WriteResult.Late _ -> report.warning(TOPIC, "not known, since the leader has changed", "ask again");

@@ -124,7 +124,7 @@ public final class TokenTask implements Task {
         if (answer instanceof ApiAnswer.Ok(T value)) {
             return value;
         }
-        if (answer instanceof ApiAnswer.Denied) {
+        if (answer.isTokenDenied()) {
             throw new IOException("the cluster doesn't accept CONSUL_ACL_MANAGEMENT_TOKEN as a management token");
         }
         throw new IOException(answer.describe());

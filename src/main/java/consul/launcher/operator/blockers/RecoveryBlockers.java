@@ -1,5 +1,6 @@
 package consul.launcher.operator.blockers;
 
+import consul.launcher.agent.api.AclRule;
 import consul.launcher.common.variable.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public record RecoveryBlockers(Set<String> unidentified, Set<String> silent) {
             problems.add(new Problem(
                     "quorum recovery can't work yet: the HTTP API of " + list(silent) + " can't be read from here",
                     "let all servers reach each other at their HTTP port (-client, security group, certificates), and"
-                            + " with ACLs give the launcher's token agent = \"read\" for all of them"));
+                            + " with ACLs give the launcher's token " + AclRule.AGENT_READ.text()));
         }
         return problems;
     }

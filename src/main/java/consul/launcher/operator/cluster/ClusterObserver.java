@@ -117,7 +117,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         replies.forEach((address, answer) -> {
             if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
                 answers.add(report);
-            } else if (answer instanceof ApiAnswer.Denied(String rule)) {
+            } else if (answer instanceof ApiAnswer.Denied(String rule, var _)) {
                 refusals.add(new Refusal(others.getOrDefault(address, address), rule));
             }
         });

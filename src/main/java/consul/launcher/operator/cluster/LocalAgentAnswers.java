@@ -24,10 +24,10 @@ public record LocalAgentAnswers(ApiAnswer<AgentReport> self, ApiAnswer<List<Memb
 
     public List<Refusal> refusals() {
         List<Refusal> refusals = new ArrayList<>();
-        if (self instanceof ApiAnswer.Denied(String rule)) {
+        if (self instanceof ApiAnswer.Denied(String rule, var _)) {
             refusals.add(new Refusal(NAME, rule));
         }
-        if (members instanceof ApiAnswer.Denied(String rule)) {
+        if (members instanceof ApiAnswer.Denied(String rule, var _)) {
             refusals.add(new Refusal(NAME, rule));
         }
         return refusals;

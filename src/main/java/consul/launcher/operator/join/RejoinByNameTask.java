@@ -35,7 +35,7 @@ public record RejoinByNameTask(ConsulClient agent, List<String> names, DoubleSup
         ApiAnswer<String> answer = agent.join(Addresses.bracketed(name));
         return switch (answer) {
             case ApiAnswer.Ok<String> _ -> "joined " + name;
-            case ApiAnswer.Denied(String rule) -> "can't join " + name + ", since the token needs " + rule;
+            case ApiAnswer.Denied<String> _ -> "can't join " + name + ": " + answer.describe();
             default -> "can't join " + name + JoinFailure.reason(answer);
         };
     }

@@ -96,7 +96,7 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
                     agent.join(Member.hostAndPort(address, self.agent().member().port()));
             switch (answer) {
                 case ApiAnswer.Ok<String> _ -> joined.add(name);
-                case ApiAnswer.Denied(String rule) -> failed.put(name, ", needs " + rule);
+                case ApiAnswer.Denied<String> _ -> failed.put(name, ": " + answer.describe());
                 default -> failed.put(name, JoinFailure.reason(answer));
             }
         }

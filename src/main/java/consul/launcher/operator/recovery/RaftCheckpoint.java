@@ -83,7 +83,7 @@ final class RaftCheckpoint {
                 : outcome.describe();
         String warning = "Consul took no snapshot for this recovery (" + why + "). If a value near"
                 + " 512 KiB is in its raft log, Consul dies of the plan and is started again with its old state";
-        if (outcome instanceof ApiAnswer.Denied) {
+        if (outcome.isTokenDenied()) {
             warning += ". To prevent that, give the launcher a management token, or run 'consul snapshot save -stale"
                     + " FILE' on this server with one before the plan is applied";
         }

@@ -19,7 +19,7 @@ public final class ConsulAnswers {
         if (answer instanceof ApiAnswer.Ok<T>(T value)) {
             return value;
         }
-        if (answer instanceof ApiAnswer.Denied) {
+        if (answer.isTokenDenied()) {
             throw new SnapshotException("Consul denied permission when asked " + what
                     + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
                     + " management token, which has acl = \"write\"");

@@ -1,5 +1,7 @@
 package consul.launcher.watch.health;
 
+import consul.launcher.agent.api.AclRule;
+
 /// The result of one check of the local agent, as far as the container's health check depends on it.
 public enum AgentCondition {
     /// A client is ready. A server is ready, and has been seen to vote.
@@ -17,7 +19,7 @@ public enum AgentCondition {
     /// The server is ready, but the launcher's token may not ask the leader whether it is a voter.
     VOTE_UNKNOWN(
             "this server's vote can't be checked",
-            "the launcher's token needs agent = \"read\" and operator = \"read\""),
+            "the launcher's token needs " + AclRule.AGENT_READ.text() + " and " + AclRule.OPERATOR_READ.text()),
 
     /// The server has raft data, and too few voters are left to elect a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),

@@ -1,6 +1,8 @@
 package consul.launcher.watch.health;
 
 import consul.launcher.agent.api.AclRule;
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.HttpRestriction;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.protocol.Prerequisite;
@@ -9,12 +11,15 @@ import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// A feature that uses the agent's API, with the ACL rules that it needs.
 public enum ApiFeature {
@@ -89,6 +94,29 @@ public enum ApiFeature {
         return prerequisite.fails(withUnknownToken(List.of(this)) + ": " + REMEDY);
     }
 
+    /// Whether this feature can work although the agent takes no write from the launcher.
+    public Observation observeForbiddenWrites() {
+        return withForbiddenWrites(List.of(this))
+                .map(problem -> prerequisite.fails(problem.line()))
+                .orElseGet(() -> observe(Set.of()));
+    }
+
+    /// Names the features that fail because of `http_config.allow_write_http_from`; empty if all only read.
+    public static Optional<Problem> withForbiddenWrites(Collection<ApiFeature> features) {
+        List<ApiFeature> writing = features.stream().filter(ApiFeature::writes).toList();
+        String what = names(writing) + " can't work: " + HttpRestriction.WRITES.cause();
+        return writing.isEmpty() ? Optional.empty() : Optional.of(new Problem(what, HttpRestriction.WRITES.remedy()));
+    }
+
+    private boolean writes() {
+        return rules().stream().anyMatch(AclRule::isWrite);
+    }
+
+    /// Why a request was denied, and what to do.
+    public static String withRemedy(ApiAnswer<?> denial) {
+        return denial.isTokenDenied() ? denial.describe() + ": " + REMEDY : denial.describe();
+    }
+
     /// A message that says which feature lacks which rules.
     public static String withoutRules(Collection<ApiFeature> features, Set<AclRule> lacking) {
         List<String> needs = new ArrayList<>();
@@ -106,7 +134,10 @@ public enum ApiFeature {
 
     /// A message that names the features that fail because Consul doesn't know the token.
     public static String withUnknownToken(Collection<ApiFeature> features) {
-        List<String> names = features.stream().map(feature -> feature.text).toList();
-        return "Consul doesn't know the launcher's token: " + String.join(", ", names) + " can't work";
+        return "Consul doesn't know the launcher's token: " + names(features) + " can't work";
+    }
+
+    private static String names(Collection<ApiFeature> features) {
+        return features.stream().map(feature -> feature.text).collect(Collectors.joining(", "));
     }
 }

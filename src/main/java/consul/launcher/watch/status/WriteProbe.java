@@ -3,12 +3,14 @@ package consul.launcher.watch.status;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.HttpRestriction;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.time.PollBackoff;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,10 +31,11 @@ public final class WriteProbe {
     /// A failed write is repeated, since elections and handovers fail writes too. Consul logs each failure.
     private static final int ATTEMPTS = 5;
 
-    private static final WriteResult DENIED = new WriteResult.NotChecked("the token lacks " + StateClient.KEYS);
+    private static final WriteResult UNKNOWN_TOKEN = new WriteResult.NotChecked("the agent doesn't know the token");
 
-    private static final WriteResult FORBIDDEN =
-            new WriteResult.NotChecked("the agent doesn't know the token, or its http_config forbids the request");
+    private static final Map<HttpRestriction, WriteResult> RESTRICTED = Map.of(
+            HttpRestriction.WRITES, new WriteResult.NotChecked(HttpRestriction.WRITES.cause()),
+            HttpRestriction.ENDPOINT, new WriteResult.NotChecked(HttpRestriction.ENDPOINT.cause()));
 
     /// @param leader the one that the agent named when the write was sent
     /// @param result empty if the write has failed
@@ -57,6 +60,8 @@ public final class WriteProbe {
 
     /// Consul logs each request that it forbids.
     private final PollBackoff forbidden = new PollBackoff(5, 60);
+
+    private WriteResult lastForbidden = UNKNOWN_TOKEN;
 
     private Write write = new Write("", CompletableFuture.completedFuture(Optional.empty()));
 
@@ -83,7 +88,7 @@ public final class WriteProbe {
             return new WriteResult.NoLeader();
         }
         var read = deadline.ask(() -> agent.readFromLeader(deadline.requestTimeout()));
-        WriteResult result = forbidden.skipsPoll() ? FORBIDDEN : noted(awaitWrite(leader, deadline));
+        WriteResult result = forbidden.skipsPoll() ? lastForbidden : noted(awaitWrite(leader, deadline));
         return switch (result) {
             case WriteResult.Committed _, WriteResult.Late _, WriteResult.NoLeader _, WriteResult.NoRead _ -> result;
             case WriteResult.NotChecked _ -> failureOf(read.join(), deadline).orElse(result);
@@ -92,7 +97,8 @@ public final class WriteProbe {
     }
 
     private WriteResult noted(WriteResult result) {
-        if (result.equals(FORBIDDEN)) {
+        if (result.equals(UNKNOWN_TOKEN) || RESTRICTED.containsValue(result)) {
+            lastForbidden = result;
             forbidden.failed();
         } else {
             forbidden.reset();
@@ -151,10 +157,13 @@ public final class WriteProbe {
     private Optional<WriteResult> send() {
         ApiAnswer<Boolean> answer = new StateClient(agent).writeNothing(WRITE_TIMEOUT);
         if (answer instanceof ApiAnswer.Ok(Boolean mayWrite)) {
-            return Optional.of(mayWrite ? new WriteResult.Committed() : DENIED);
+            return Optional.of(mayWrite ? new WriteResult.Committed() : WriteResult.NotChecked.DENIED);
         }
-        if (answer instanceof ApiAnswer.Denied || answer.describe().contains(ApiAnswer.FORBIDDEN_ON_SOCKET)) {
-            return Optional.of(FORBIDDEN);
+        if (answer instanceof ApiAnswer.Denied) {
+            return Optional.of(answer.restriction().map(RESTRICTED::get).orElse(UNKNOWN_TOKEN));
+        }
+        if (answer.describe().contains(ApiAnswer.FORBIDDEN_ON_SOCKET)) {
+            return Optional.ofNullable(RESTRICTED.get(HttpRestriction.WRITES));
         }
         boolean hasFailed = !Readiness.reachesLeader(answer) || answer.exceedsConnectionLimit();
         return hasFailed ? Optional.empty() : Optional.of(new WriteResult.NotChecked(answer.describe()));

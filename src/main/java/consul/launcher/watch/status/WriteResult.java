@@ -1,5 +1,7 @@
 package consul.launcher.watch.status;
 
+import consul.launcher.agent.api.StateClient;
+
 /// What the [WriteProbe] has found.
 public sealed interface WriteResult {
     /// The write went through raft.
@@ -8,6 +10,8 @@ public sealed interface WriteResult {
     /// Consul has refused the write for a reason that shows no outage, such as ACLs or a rate limit. The leader answers
     /// reads.
     record NotChecked(String why) implements WriteResult {
+        static final NotChecked DENIED = new NotChecked("the token lacks " + StateClient.KEYS);
+
         public String describe() {
             return "not checked: " + why;
         }
@@ -24,6 +28,12 @@ public sealed interface WriteResult {
 
     /// The leader answers reads, but takes no write.
     record NoWrite() implements WriteResult {}
+
+    /// The result as a client reports it. Only the servers' tokens need the rule, since only servers raise alarms.
+    default WriteResult onClient() {
+        boolean isDenied = equals(NotChecked.DENIED);
+        return isDenied ? new NotChecked("the token may not write, which is normal on a client") : this;
+    }
 
     /// Whether the cluster works, as far as it could be checked.
     default boolean works() {

@@ -143,7 +143,7 @@ public final class LeadershipTransfer {
 
     private static String explain(ApiAnswer<?> failure) {
         if (failure instanceof ApiAnswer.Denied) {
-            return failure.describe() + ": " + ApiFeature.REMEDY;
+            return ApiFeature.withRemedy(failure);
         }
         if (hasStatus(failure, 404) || hasStatus(failure, 405)) {
             return "that needs Consul 1.15 or newer";

@@ -65,7 +65,7 @@ final class RaftRemoval {
         denied = answer instanceof ApiAnswer.Denied;
         if (denied) {
             log.warn("this server leaves by gossip alone, and stays a voter if the leader misses that: "
-                    + answer.describe() + ": " + ApiFeature.REMEDY);
+                    + ApiFeature.withRemedy(answer));
         } else if (!removed) {
             log.info("the leader hasn't removed this server from the raft configuration: " + answer.describe());
         }

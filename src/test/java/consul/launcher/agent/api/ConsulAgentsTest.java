@@ -73,7 +73,7 @@ final class ConsulAgentsTest {
     @Test
     void keepsApartWhichServerRefusesAndWhichIsNotThere() {
         other.denied.add("/v1/agent/self");
-        assertEquals(new ApiAnswer.Denied<AgentReport>("agent = \"read\""), ask());
+        assertEquals(new ApiAnswer.Denied<AgentReport>("agent_prefix \"\" { policy = \"read\" }"), ask());
         other.down = true;
         assertInstanceOf(ApiAnswer.Refused.class, ask());
         assertInstanceOf(

@@ -10,6 +10,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Part;
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -314,16 +316,58 @@ final class ConsulClientConsulIT {
                 "the token to be known", () -> ask(with, ConsulClient::self) instanceof ApiAnswer.Ok<AgentSelf>);
 
         assertEquals(List.of(SERVER + ":8300"), got(without, ConsulClient::peers));
-        assertEquals(new ApiAnswer.Denied<>("agent = \"read\""), ask(without, ConsulClient::self));
-        assertEquals(new ApiAnswer.Denied<>("node = \"read\""), ask(without, ConsulClient::members));
-        assertEquals(new ApiAnswer.Denied<>("operator = \"read\""), ask(without, ConsulClient::autopilotHealth));
-        assertEquals(new ApiAnswer.Denied<>("agent = \"write\""), ask(without, api -> api.join(OTHER)));
         assertEquals(
-                new ApiAnswer.Denied<>("agent = \"write\""), ask(without, api -> api.leave(Duration.ofSeconds(40))));
+                new ApiAnswer.Denied<>("agent_prefix \"\" { policy = \"read\" }"), ask(without, ConsulClient::self));
+        assertEquals(
+                new ApiAnswer.Denied<>("node_prefix \"\" { policy = \"read\" }"), ask(without, ConsulClient::members));
+        assertEquals(new ApiAnswer.Denied<>("operator = \"read\""), ask(without, ConsulClient::autopilotHealth));
+        assertEquals(
+                new ApiAnswer.Denied<>("agent_prefix \"\" { policy = \"write\" }"),
+                ask(without, api -> api.join(OTHER)));
+        assertEquals(
+                new ApiAnswer.Denied<>("agent_prefix \"\" { policy = \"write\" }"),
+                ask(without, api -> api.leave(Duration.ofSeconds(40))));
         assertEquals("node-1", got(with, ConsulClient::self).nodeName());
         assertEquals(1, got(with, ConsulClient::members).size());
         Map<String, String> unknown = new HashMap<>(without);
         unknown.put("CONSUL_HTTP_TOKEN", "11111111-1111-1111-1111-111111111111");
         assertEquals(new ApiAnswer.Denied<>("operator = \"read\""), ask(unknown, ConsulClient::autopilotHealth));
+    }
+
+    @Test
+    void printsRulesThatConsulTakesInAPolicy() throws IOException {
+        agent(SERVER, """
+                {"acl": {"enabled": true, "tokens": {"master": "root-token"}}}
+                """, "-dev", "-client=" + SERVER);
+        List<String> rules = Stream.of(AclRule.values()).map(AclRule::text).toList();
+
+        for (String rule :
+                Stream.concat(rules.stream(), Stream.of(StateClient.KEYS)).toList()) {
+            String name = "-name=p" + Integer.toUnsignedString(rule.hashCode());
+            Command create = consul.command(
+                    "acl",
+                    "policy",
+                    "create",
+                    "-http-addr=" + SERVER + ":8500",
+                    "-token=root-token",
+                    name,
+                    "-rules=" + rule);
+            Eventually.until("a policy with " + rule, () -> create.run().exitCode() == 0);
+        }
+    }
+
+    @Test
+    void namesTheKeyOfHttpConfigThatForbidsARequest() throws IOException {
+        agent(SERVER, """
+                {"http_config": {"allow_write_http_from": ["192.0.2.0/24"], "block_endpoints": ["/v1/operator"]}}
+                """, "-dev", "-client=" + SERVER);
+        Map<String, String> variables = http(SERVER);
+        awaitLeader(variables);
+
+        String write = ask(variables, api -> api.join(OTHER)).describe();
+        String read = ask(variables, ConsulClient::autopilotHealth).describe();
+
+        assertTrue(write.startsWith("http_config.allow_write_http_from forbids"), write);
+        assertTrue(read.startsWith("http_config.block_endpoints forbids"), read);
     }
 }

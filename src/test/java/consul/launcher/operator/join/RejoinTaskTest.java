@@ -218,7 +218,7 @@ final class RejoinTaskTest {
         pollForAMinute(false);
 
         assertEquals(0, asked);
-        log.assertHas("the token needs node = \"read\"");
+        log.assertHas("the token needs node_prefix \"\" { policy = \"read\" }");
     }
 
     @Test
