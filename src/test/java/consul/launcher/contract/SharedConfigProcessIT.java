@@ -13,10 +13,13 @@ import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SharedConfigProcessIT extends WithScenario {
 
     private static final String LOCAL = "CONSUL_LOCAL_CONFIG";
+    private static final String MODE = "CONSUL_LAUNCHER_MODE";
     private static final String TOKEN = "CONSUL_ACL_AGENT_TOKEN";
     private static final String REMEDY = "a CONSUL_CONFIG_DIR of its own";
 
@@ -35,24 +39,31 @@ final class SharedConfigProcessIT extends WithScenario {
 
     private final Path secrets = scenario.config().resolve("launcher-secrets.json");
 
+    /// No launcher then sees the end of the first agent, so that agent needn't go on running.
+    @BeforeEach
+    void startTheFirstAgentInExecMode() {
+        scenario.with(MODE, "exec");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            supervise | agent -server        | {}               | agent
-            exec      | agent -server        | {}               | agent
-            supervise | agent                | {"server": true} | agent
-            supervise | agent -node=a        | {}               | agent -node=b
-            supervise | agent -server        | {}               | agent -dev
-            supervise | consul agent -server | {}               | consul agent
-            supervise | sh -c true           | {}               | agent
+            supervise | agent -server             | {}               | agent
+            exec      | agent -server             | {}               | agent
+            supervise | agent                     | {"server": true} | agent
+            supervise | agent -node=a             | {}               | agent -node=b
+            supervise | agent -server             | {}               | agent -dev
+            supervise | consul agent -server      | {}               | consul agent
+            supervise | /usr/bin/env consul agent | {}               | agent
             """)
-    void keepsTheLocalConfigurationOfAnotherAgent(String mode, String first, String local, String second)
+    void keepsTheLocalConfigurationOfARunningAgent(String mode, String first, String local, String second)
             throws IOException {
-        scenario.with("CONSUL_LAUNCHER_MODE", mode).with(LOCAL, local);
-        scenario.runs(first).exits(0);
+        scenario.with(MODE, mode).with(LOCAL, local);
+        try (var _ = new SignalledAgent(scenario, first.split(" "))) {
+            later.with(MODE, mode).runs(second).exits(0);
+            later.runs(second).exits(0);
 
-        later.with("CONSUL_LAUNCHER_MODE", mode).runs(second).exits(0);
-
-        assertEquals(local + "\n", Files.readString(scenario.localConfig()));
+            assertEquals(local + "\n", Files.readString(scenario.localConfig()));
+        }
     }
 
     @Test
@@ -83,15 +94,16 @@ final class SharedConfigProcessIT extends WithScenario {
     }
 
     @Test
-    void keepsTheChecksThatAnotherAgentHandsOver() throws IOException {
+    void keepsTheChecksThatAnotherAgentHandsOverUntilTheyAreAbandoned() throws IOException {
         Path checks = scenario.config().resolve("launcher-checks.json");
         var file = new ConfigFile(checks, new ConfigWriter("client", scenario.data()));
         file.writeSecret("{}", new Privileges.Kept("a test"), Assertions::fail);
 
-        later.runs("agent -server").exits(0);
+        later.runs("agent -server").exits(0).assertTells("[WARN]", checks + " is from another agent (client)");
         assertTrue(Files.exists(checks));
 
-        scenario.runs("agent").exits(0);
+        Files.setLastModifiedTime(checks, FileTime.from(Instant.now().minusSeconds(600)));
+        later.runs("agent -server").exits(0);
         assertFalse(Files.exists(checks));
     }
 
@@ -140,6 +152,16 @@ final class SharedConfigProcessIT extends WithScenario {
         scenario.with(LOCAL, "{}").with(TOKEN, "gone").runs("agent -server").exits(0);
 
         scenario.without(LOCAL, TOKEN).runs("agent -node=renamed").exits(0);
+
+        assertEquals(List.of(), Unchecked.list(scenario.config()));
+    }
+
+    @Test
+    void removesTheFilesOfASupervisedAgentThatHasEnded() {
+        scenario.without(MODE).with(LOCAL, "{}").with(TOKEN, "gone");
+        scenario.runs("agent -server -node=first").exits(0);
+
+        later.runs("agent -node=second").exits(0);
 
         assertEquals(List.of(), Unchecked.list(scenario.config()));
     }

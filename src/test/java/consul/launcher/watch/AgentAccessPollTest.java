@@ -78,6 +78,15 @@ final class AgentAccessPollTest extends WithWatch {
     }
 
     @Test
+    void findsAUselessTokenAlthoughTheQuestionForItsRulesIsForbidden() {
+        features = EnumSet.of(ApiFeature.RECOVERY);
+        agent.denied.add("/v1/agent/self");
+        agent.next.put(AUTHORIZE, reply(403, "Access is restricted"));
+        watch(AgentRole.SERVER);
+        awaitLog("quorum recovery needs agent_prefix");
+    }
+
+    @Test
     void namesTheSettingThatForbidsItsWritesAndOnlyTheFeaturesThatWrite() {
         features = EnumSet.of(ApiFeature.LEAVE, ApiFeature.LAUNCH_HOOK);
         agent.next.put(AUTHORIZE, reply(403, "Access is restricted"));

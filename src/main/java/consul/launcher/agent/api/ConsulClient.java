@@ -233,7 +233,13 @@ public final class ConsulClient {
     /// @param node the agent's node name; empty if it isn't known
     public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, String node) {
         List<AclRule> asked = rules.stream().filter(this::needsPolicy).toList();
-        return transport.text(AclRule.request(asked, node), text -> AclRule.denied(asked, text));
+        ApiAnswer<Set<AclRule>> answer =
+                transport.text(AclRule.request(asked, node), text -> AclRule.denied(asked, text));
+        // If `http_config` forbids the question, a read still shows a token that is useless.
+        if (answer.restriction().isPresent() && asked.contains(AclRule.AGENT_READ) && self().isTokenDenied()) {
+            return new Ok<>(Set.of(AclRule.AGENT_READ));
+        }
+        return answer;
     }
 
     /// The `agent_recovery` token already grants `agent` read and write, but the request of [#lacking] isn't sent with

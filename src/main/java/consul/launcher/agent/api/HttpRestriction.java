@@ -11,7 +11,9 @@ public enum HttpRestriction {
             "http_config.allow_write_http_from forbids writes from the launcher's address",
             "add that address there, which usually means 127.0.0.0/8"),
     ENDPOINT(
-            "Endpoint is blocked", "http_config.block_endpoints forbids the request", "take its path out of that list");
+            "Endpoint is blocked",
+            "http_config.block_endpoints forbids the request",
+            "unblock the path that Consul logs");
 
     private final String answer;
     private final String cause;

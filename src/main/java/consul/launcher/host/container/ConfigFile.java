@@ -56,22 +56,23 @@ public record ConfigFile(Path path, ConfigWriter writer) {
     }
 
     /// A warning if another agent has written the file, which this agent doesn't need.
-    Optional<String> warningIfKept() {
-        return whoseItIs()
-                .map(whose -> whose + ", so it stays, and configures every agent that reads this directory: " + REMEDY
-                        + ", or remove the file if that agent is gone");
+    public Optional<String> warningIfKept() {
+        return writer.otherWriterOf(path)
+                .map(other -> isFrom(other) + ", so it stays, and configures every agent that reads this directory: "
+                        + REMEDY + ", or remove the file if that agent is gone");
     }
 
-    /// A warning if another agent has written the file, and needs other contents in it than this agent.
+    /// A warning if another agent has written the file, and needs other contents in it than this agent. None for a
+    /// wrapper's file, since that wrapper may have changed the variable and started this agent.
     Optional<String> warningIfReplacedBy(String content) {
-        return whoseItIs()
-                .filter(_ -> !holds(content))
-                .map(whose -> whose + ", and this agent needs other contents there, so each overwrites what the other"
-                        + " needs: " + REMEDY);
+        return writer.otherWriterOf(path)
+                .filter(other -> !other.equals(ConfigWriter.WRAPPER) && !holds(content))
+                .map(other -> isFrom(other) + ", and this agent needs other contents there, so each overwrites what"
+                        + " the other needs: " + REMEDY);
     }
 
-    private Optional<String> whoseItIs() {
-        return writer.otherWriterOf(path).map(other -> path + " is from another agent (" + other + ")");
+    private String isFrom(String otherWriter) {
+        return path + " is from another agent (" + otherWriter + ")";
     }
 
     /// Writes a file that only the user with these privileges can read.
@@ -108,7 +109,7 @@ public record ConfigFile(Path path, ConfigWriter writer) {
         LegacyMarker.remove(path);
     }
 
-    public void removeIfOwn() throws IOException {
+    void removeIfOwn() throws IOException {
         if (isOwn()) {
             Files.deleteIfExists(path);
             LegacyMarker.remove(path);

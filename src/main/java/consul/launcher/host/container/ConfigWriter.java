@@ -1,5 +1,7 @@
 package consul.launcher.host.container;
 
+import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.SecretSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,8 @@ import java.util.Optional;
 /// The agent that writes a [ConfigFile]. An extended attribute of the file names it, so that agents that share their
 /// configuration directory can tell their files apart.
 ///
-/// Two writers are the same agent if they have the same description or the same data directory. Neither is enough
+/// A launcher removes the attribute when its agent has ended, which it can't do in exec mode or after a kill. So two
+/// writers are also the same agent if they have the same description or the same data directory. Neither is enough
 /// alone: a new container may have a new data directory, and a server may become a client.
 ///
 /// @param description the agent's role and its flag `-node`, such as `client -node=web`
@@ -22,6 +25,9 @@ public record ConfigWriter(String description, Path data) {
 
     /// A command that starts no agent. Its file gets no attribute, so the next agent takes it for its own.
     public static final ConfigWriter NO_AGENT = new ConfigWriter("", Path.of(""));
+
+    /// The description of another program, which may start an agent.
+    public static final String WRAPPER = "started by a wrapper";
 
     private static final String ATTRIBUTE = "consul-launcher.writer";
     private static final int MAX_ATTRIBUTE_BYTES = 512;
@@ -32,10 +38,35 @@ public record ConfigWriter(String description, Path data) {
             return;
         }
         try {
-            attributes(file).write(ATTRIBUTE, StandardCharsets.UTF_8.encode(dataId() + "\n" + description));
+            attributes(file).write(ATTRIBUTE, StandardCharsets.UTF_8.encode(ownMark()));
         } catch (IOException e) {
             // An agent that has its directory to itself doesn't need the attribute.
         }
+    }
+
+    /// Lets the next agent take this agent's files for its own. Call it when Consul has ended: this agent's next start
+    /// writes them again.
+    public void release(Path directory) {
+        for (String name : List.of(ContainerSettings.LOCAL_CONFIG_FILE, SecretSettings.FILE)) {
+            unmark(directory.resolve(name));
+        }
+        for (String name : GeneratedConfig.TLS_FILES) {
+            unmark(directory.resolve(GeneratedConfig.TLS_DIRECTORY).resolve(name));
+        }
+    }
+
+    private void unmark(Path file) {
+        try {
+            if (readMark(file).equals(ownMark())) {
+                attributes(file).delete(ATTRIBUTE);
+            }
+        } catch (IOException e) {
+            // The attribute stays, as after a kill.
+        }
+    }
+
+    private String ownMark() {
+        return dataId() + "\n" + description;
     }
 
     /// The description of the file's writer, if that is another agent. Empty too if the file names no writer, as those

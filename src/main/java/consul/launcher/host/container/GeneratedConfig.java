@@ -25,6 +25,8 @@ public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settin
     public static final String CERTIFICATE = "cert.pem";
     public static final String KEY = "key.pem";
 
+    static final List<String> TLS_FILES = List.of(AUTHORITY, CERTIFICATE, KEY);
+
     /// An empty one, to be filled.
     public GeneratedConfig() {
         this(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());

@@ -230,7 +230,7 @@ public final class SetupPlanner {
         if (!Files.isDirectory(config.resolve(GeneratedConfig.TLS_DIRECTORY), LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        for (String name : List.of(GeneratedConfig.AUTHORITY, GeneratedConfig.CERTIFICATE, GeneratedConfig.KEY)) {
+        for (String name : GeneratedConfig.TLS_FILES) {
             ConfigFile file = file(GeneratedConfig.TLS_DIRECTORY + "/" + name);
             Optional<Secret> used = secrets.tlsFiles().stream()
                     .filter(pem -> pem.key().equals(name))

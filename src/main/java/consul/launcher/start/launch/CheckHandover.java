@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ final class CheckHandover {
 
     /// Short, since a reload before the handover's end would read the definitions again.
     private static final Duration PAUSE = Duration.ofMillis(10);
+
+    /// Far more than Consul needs to read its configuration.
+    private static final Duration LONGEST_START = Duration.ofMinutes(1);
 
     private final LaunchPlan plan;
     private final LauncherContext context;
@@ -141,11 +145,25 @@ final class CheckHandover {
         try {
             // The definitions go first: with them, a reload would delete the stored checks again.
             if (Files.exists(file.path())) {
-                file.removeIfOwn();
+                removeDefinitions();
             }
             copies.putBack();
         } catch (IOException e) {
             warnOfUnfinished(e);
+        }
+    }
+
+    /// Those of another agent stay while its Consul may be starting. Later they would only stop this agent, which
+    /// lacks their services.
+    private void removeDefinitions() throws IOException {
+        Instant written = Files.getLastModifiedTime(file.path()).toInstant();
+        boolean isAbandoned =
+                written.plus(LONGEST_START).isBefore(context.clock().instant());
+        Optional<String> warning = file.warningIfKept();
+        if (warning.isEmpty() || isAbandoned) {
+            Files.deleteIfExists(file.path());
+        } else {
+            log.warn(warning.get());
         }
     }
 

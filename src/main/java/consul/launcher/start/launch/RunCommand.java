@@ -12,6 +12,7 @@ import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.VersionPrefetch;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,9 @@ public final class RunCommand {
                 if (trySetUp(plan, data)) {
                     new EmptyClusterGuard(plan, context).run();
                     var consul = new ConsulProcess(plan, context);
-                    return superviseWithChecks(plan, consul, watch(plan, consul, data));
+                    int exitCode = superviseWithChecks(plan, consul, watch(plan, consul, data));
+                    releaseConfiguration(plan);
+                    return exitCode;
                 }
                 // Plan again after the wait: the other agent may change files that the plan depends on.
                 waitUntilFree(data, () -> takeover.poll(plan));
@@ -147,6 +150,11 @@ public final class RunCommand {
         if (!plan.warnings().contains(warning)) {
             log.warn(warning);
         }
+    }
+
+    private void releaseConfiguration(LaunchPlan plan) {
+        Path directory = context.settings().container().configDirectory().value();
+        plan.invocation().writer().release(directory);
     }
 
     private void waitUntilFree(DataDirectory data, Runnable meanwhile) {

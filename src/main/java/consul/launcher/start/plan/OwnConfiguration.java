@@ -28,7 +28,7 @@ public record OwnConfiguration(ContainerCommand command, Settings settings) {
         Path data = DataLocation.of(command, settings.container(), List.of()).directory();
         return switch (command.kind()) {
             case AGENT, EXPLICIT_AGENT -> new ConfigWriter(describeAgent(), data);
-            case OTHER -> new ConfigWriter("started by a wrapper", data);
+            case OTHER -> new ConfigWriter(ConfigWriter.WRAPPER, data);
             case CONSUL -> ConfigWriter.NO_AGENT;
         };
     }
