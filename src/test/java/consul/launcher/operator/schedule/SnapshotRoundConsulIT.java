@@ -110,7 +110,7 @@ final class SnapshotRoundConsulIT {
 
         round();
 
-        assertTrue(isCheck("critical", "when asked for a snapshot"), this::check);
+        assertTrue(isCheck("critical", "http_config.block_endpoints forbids the request"), this::check);
     }
 
     /// As when the operator hangs, or can't be started.
