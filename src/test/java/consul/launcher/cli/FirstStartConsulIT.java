@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Subnet;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -181,7 +184,7 @@ final class FirstStartConsulIT {
         LocalAgent survivor = server(11, three, "-http-port=8599");
         List<LocalAgent> lost = List.of(server(12, three), server(13, three));
         LocalAgent client = client(21, Map.of("CONSUL_LAUNCHER_MODE", "exec"));
-        LocalCluster.until(survivor::logTail, () -> client.leader().isPresent());
+        LocalCluster.until(survivor::logTail, () -> client.leader().isPresent() && hasHeardOfALeader(client));
         lost.forEach(LocalAgent::kill);
         LocalAgent replacement = server(14, three);
         replacement.awaitStatus(survivor.spec().id(), "alive");
@@ -264,6 +267,12 @@ final class FirstStartConsulIT {
                 agent::logTail,
                 () -> !agent.processes("consul").isEmpty() && agent.log().contains("==> "));
         return agent;
+    }
+
+    /// The gossip event of the first leader comes after its election, and is lost if that leader is killed at once.
+    private static boolean hasHeardOfALeader(LocalAgent agent) throws IOException {
+        JsonNode self = new ObjectMapper().readTree(agent.get("/v1/agent/self").orElse("{}"));
+        return self.at("/Stats/serf_lan/event_time").asInt() > 1;
     }
 
     private String awaitDoctor(LocalAgent agent, String text) {
