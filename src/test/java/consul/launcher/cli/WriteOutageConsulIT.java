@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ConsulClient;
@@ -48,7 +49,7 @@ final class WriteOutageConsulIT extends WithStallingServers {
 
     @NeedsRoot
     @Test
-    void namesTheDiskOfALeaderThatWasKilledForIt() {
+    void namesTheDiskOfALeaderThatWasKilledForItButNotToAnotherAgent() {
         mountDisks();
         variables.put("CONSUL_DISK_STALL_TIMEOUT", "15s");
         form();
@@ -59,6 +60,10 @@ final class WriteOutageConsulIT extends WithStallingServers {
         String said = cluster.ask(leader, "doctor").exits(1).stdout();
         assertTrue(said.contains("a disk has stalled"), said);
         assertTrue(said.contains("TMPDIR"), said);
+
+        Map<String, String> another = Map.of("CONSUL_DATA_DIR", leader.data() + "-of-another-agent");
+        String toAnother = cluster.command(leader, "doctor").with(another).run().stdout();
+        assertFalse(toAnother.contains("a disk has stalled"), toAnother);
     }
 
     @NeedsRoot

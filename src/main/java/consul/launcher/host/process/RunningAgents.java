@@ -66,7 +66,7 @@ public final class RunningAgents {
         private List<List<String>> commandLinesAbove() {
             List<List<String>> lines = new ArrayList<>();
             for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
-                lines.add(commandLine(above.get().resolve("cmdline")));
+                lines.add(readWords(above.get().resolve("cmdline")));
             }
             return lines;
         }
@@ -97,7 +97,7 @@ public final class RunningAgents {
     public static List<Agent> all(Path proc) {
         List<Agent> agents = new ArrayList<>();
         for (Path process : processes(proc)) {
-            List<String> words = commandLine(process.resolve("cmdline"));
+            List<String> words = readWords(process.resolve("cmdline"));
             if (isAgent(words)) {
                 agents.add(new Agent(process, words.subList(2, words.size())));
             }
@@ -107,11 +107,21 @@ public final class RunningAgents {
 
     /// The processes of Consul that are ending, and have lost their command line. A killed one stays so for as long as
     /// one of its threads waits for a disk.
-    public static List<Path> ending(Path proc) {
+    ///
+    /// @param data the value of `CONSUL_DATA_DIR`. A Consul whose launcher has another value is left out
+    public static List<Path> ending(Path proc, Path data) {
         return processes(proc).stream()
                 .filter(RunningAgents::isNamedConsul)
-                .filter(process -> commandLine(process.resolve("cmdline")).isEmpty())
+                .filter(process -> readWords(process.resolve("cmdline")).isEmpty())
+                .filter(process -> !hasParentWithOtherData(process, data))
                 .toList();
+    }
+
+    /// Only a value with a slash counts, since the launcher ignores quotes and spaces, and takes an empty one as unset.
+    private static boolean hasParentWithOtherData(Path process, Path data) {
+        return parentOf(process).stream()
+                .flatMap(parent -> readWords(parent.resolve("environ")).stream())
+                .anyMatch(variable -> variable.matches("CONSUL_DATA_DIR=.*/.*") && !variable.contains(data.toString()));
     }
 
     private static List<Path> processes(Path proc) {
@@ -162,8 +172,8 @@ public final class RunningAgents {
         return program.equals("consul") || program.endsWith("/consul");
     }
 
-    /// Empty for a process that is gone or belongs to another user.
-    private static List<String> commandLine(Path file) {
+    /// A process's `cmdline` or `environ`. Empty for a process that is gone or belongs to another user.
+    private static List<String> readWords(Path file) {
         try {
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             if (text.isEmpty()) {

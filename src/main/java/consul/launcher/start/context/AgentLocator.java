@@ -76,7 +76,7 @@ public final class AgentLocator {
     public static boolean waitsForDisk(LauncherContext context, Duration time) {
         List<Path> processes = process(context)
                 .map(agent -> List.of(agent.process()))
-                .orElseGet(() -> RunningAgents.ending(context.proc()));
+                .orElseGet(() -> RunningAgents.ending(context.proc(), configured(context.settings())));
         return processes.stream().anyMatch(process -> DiskWait.lasts(process, time));
     }
 
