@@ -1,13 +1,16 @@
 package consul.launcher.host.process;
 
 import consul.launcher.common.files.DirectoryListing;
+import consul.launcher.common.variable.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The Consul agents that run in this container, by their command lines.
 public final class RunningAgents {
@@ -107,21 +110,21 @@ public final class RunningAgents {
 
     /// The processes of Consul that are ending, and have lost their command line. A killed one stays so for as long as
     /// one of its threads waits for a disk.
-    ///
-    /// @param data the value of `CONSUL_DATA_DIR`. A Consul whose launcher has another value is left out
-    public static List<Path> ending(Path proc, Path data) {
+    public static List<Path> ending(Path proc) {
         return processes(proc).stream()
                 .filter(RunningAgents::isNamedConsul)
                 .filter(process -> readWords(process.resolve("cmdline")).isEmpty())
-                .filter(process -> !hasParentWithOtherData(process, data))
                 .toList();
     }
 
-    /// Only a value with a slash counts, since the launcher ignores quotes and spaces, and takes an empty one as unset.
-    private static boolean hasParentWithOtherData(Path process, Path data) {
-        return parentOf(process).stream()
+    /// The variables of a process's parent. None if they can't be read.
+    public static Environment environmentOfParent(Path process) {
+        Map<String, String> variables = parentOf(process).stream()
                 .flatMap(parent -> readWords(parent.resolve("environ")).stream())
-                .anyMatch(variable -> variable.matches("CONSUL_DATA_DIR=.*/.*") && !variable.contains(data.toString()));
+                .map(entry -> entry.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, _) -> first));
+        return new Environment(variables);
     }
 
     private static List<Path> processes(Path proc) {

@@ -8,6 +8,7 @@ import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.Variables;
 import consul.launcher.host.process.DiskWait;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
@@ -74,10 +75,21 @@ public final class AgentLocator {
     /// Whether that process waits this long for a disk. Then even a read of a cached file can wait, to store its access
     /// time, and no signal ends a command that waits there. If there is no such process, a killed Consul counts.
     public static boolean waitsForDisk(LauncherContext context, Duration time) {
-        List<Path> processes = process(context)
-                .map(agent -> List.of(agent.process()))
-                .orElseGet(() -> RunningAgents.ending(context.proc(), configured(context.settings())));
+        List<Path> processes =
+                process(context).map(agent -> List.of(agent.process())).orElseGet(() -> killed(context));
         return processes.stream().anyMatch(process -> DiskWait.lasts(process, time));
+    }
+
+    /// Leaves out a Consul if its launcher and this command both set `CONSUL_DATA_DIR`, and to different paths.
+    private static List<Path> killed(LauncherContext context) {
+        Optional<Path> own = context.settings().environment().value(Variables.CONSUL_DATA_DIR);
+        return RunningAgents.ending(context.proc()).stream()
+                .filter(process -> {
+                    Optional<Path> its =
+                            RunningAgents.environmentOfParent(process).value(Variables.CONSUL_DATA_DIR);
+                    return own.isEmpty() || its.isEmpty() || own.equals(its);
+                })
+                .toList();
     }
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns
