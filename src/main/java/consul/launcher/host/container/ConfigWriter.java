@@ -46,7 +46,11 @@ public record ConfigWriter(String description, Path data) {
 
     /// Lets the next agent take this agent's files for its own. Call it when Consul has ended: this agent's next start
     /// writes them again.
-    public void release(Path directory) {
+    public void release(Path directory, Mounts mounts) {
+        // No other container gets such a directory, and a write to a stalled disk would keep this one from ending.
+        if (mounts.holding(directory).filter(Mounts.Mount::isContainerRoot).isPresent()) {
+            return;
+        }
         for (String name : List.of(ContainerSettings.LOCAL_CONFIG_FILE, SecretSettings.FILE)) {
             unmark(directory.resolve(name));
         }

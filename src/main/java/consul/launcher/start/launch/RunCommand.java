@@ -4,6 +4,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.Mounts;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.process.Session;
 import consul.launcher.host.process.Supervisor;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// `run ARGS…`: from the container's environment and arguments to the running command.
 ///
@@ -54,19 +56,27 @@ public final class RunCommand {
 
     private int launch(List<String> arguments) {
         while (true) {
+            // Plan again after a wait: the other agent may change files that the plan depends on.
             LaunchPlan plan = plan(arguments);
             CommandCheck.requireUtf8Arguments(plan);
-            try (DataDirectory data = dataDirectory(plan)) {
-                if (trySetUp(plan, data)) {
-                    new EmptyClusterGuard(plan, context).run();
-                    var consul = new ConsulProcess(plan, context);
-                    int exitCode = superviseWithChecks(plan, consul, watch(plan, consul, data));
-                    releaseConfiguration(plan);
-                    return exitCode;
-                }
-                // Plan again after the wait: the other agent may change files that the plan depends on.
-                waitUntilFree(data, () -> takeover.poll(plan));
+            OptionalInt exitCode = superviseOrWait(plan);
+            if (exitCode.isPresent()) {
+                releaseConfiguration(plan);
+                return exitCode.getAsInt();
             }
+        }
+    }
+
+    /// Returns Consul's exit code; empty after a wait for the data directory.
+    private OptionalInt superviseOrWait(LaunchPlan plan) {
+        try (DataDirectory data = dataDirectory(plan)) {
+            if (!trySetUp(plan, data)) {
+                waitUntilFree(data, () -> takeover.poll(plan));
+                return OptionalInt.empty();
+            }
+            new EmptyClusterGuard(plan, context).run();
+            var consul = new ConsulProcess(plan, context);
+            return OptionalInt.of(superviseWithChecks(plan, consul, watch(plan, consul, data)));
         }
     }
 
@@ -152,9 +162,10 @@ public final class RunCommand {
         }
     }
 
+    /// Call it when the data directory is unlocked, since it waits for a stalled disk.
     private void releaseConfiguration(LaunchPlan plan) {
         Path directory = context.settings().container().configDirectory().value();
-        plan.invocation().writer().release(directory);
+        plan.invocation().writer().release(directory, Mounts.read(context.proc()));
     }
 
     private void waitUntilFree(DataDirectory data, Runnable meanwhile) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConfigFileTest {
 
@@ -48,6 +50,17 @@ final class ConfigFileTest {
 
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.getFirst().contains("is from another agent (server)"), warnings::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"overlay, false", "ext4, true"})
+    void isReleasedUnlessItEndsWithTheContainer(String fileSystem, boolean isReleased) throws IOException {
+        ConfigFile file = of("server");
+        write(file, "{}");
+
+        file.writer().release(directory, new Mounts(List.of(new Mounts.Mount("/", Path.of("/"), fileSystem))));
+
+        assertEquals(isReleased, of("client").isOwn());
     }
 
     private ConfigFile of(String agent) {
