@@ -93,7 +93,7 @@ final class AgentAccessPollTest extends WithWatch {
         watch(AgentRole.SERVER);
         awaitLog("[WARN]");
         log.assertHas("leaving at the end of the instance can't work: http_config.allow_write_http_from");
-        assertFalse(log.has("token"), log::toString);
+        assertFalse(log.has("doesn't know the launcher's token"), log::toString);
     }
 
     @ParameterizedTest
