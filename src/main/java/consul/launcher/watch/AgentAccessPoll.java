@@ -9,26 +9,24 @@ import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.DenialBackoff;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ApiFeature;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /// Checks two things after the start: that the agent which answers is the one that this launcher started, and that the
-/// launcher's token has the ACL rules for the configured features. The check is repeated until both are true. The
-/// pauses grow, because Consul logs each denied request.
+/// launcher's token has the ACL rules for the configured features. The check is repeated until both are true.
 final class AgentAccessPoll {
 
     /// An agent that has just started may not have written its node id yet.
     private static final int POLLS_TO_WRITE_NODE_ID = 3;
 
     private static final String TOPIC = "access to the agent";
-
-    private static final int POLLS_PER_MINUTE = 12;
 
     private enum Phase {
         UNCHECKED,
@@ -43,7 +41,7 @@ final class AgentAccessPoll {
     private final ConsulClient agent;
     private final Consumer<Observation> observations;
     private final Log log;
-    private final PollBackoff backoff = new PollBackoff(POLLS_PER_MINUTE, 5 * POLLS_PER_MINUTE);
+    private final DenialBackoff backoff = new DenialBackoff();
 
     private int foreignAnswers;
     private Phase phase;
@@ -63,9 +61,9 @@ final class AgentAccessPoll {
 
     /// @param isReady whether the agent is ready. Before that, the token may be unknown to the servers, or to this
     ///     server if its raft log is behind
-    void poll(AgentObservation seen, boolean isReady) {
+    void poll(AgentObservation seen, boolean isReady, Instant now) {
         boolean knowsTokens = isReady && seen.hasLeader();
-        if (!isDue(seen, knowsTokens) || backoff.skipsPoll()) {
+        if (!isDue(seen, knowsTokens) || backoff.isPaused(now)) {
             return;
         }
         ApiAnswer<AgentSelf> self = agent.self();
@@ -81,6 +79,9 @@ final class AgentAccessPoll {
             finish();
         } else {
             checkRules(self instanceof ApiAnswer.Ok(AgentSelf known) ? known.nodeName() : "");
+        }
+        if (phase != Phase.DONE) {
+            backoff.denied(now);
         }
     }
 
@@ -111,7 +112,6 @@ final class AgentAccessPoll {
             return;
         }
         if ((answer.isTokenDenied() && awaitsAgentToken()) || awaitsPrimary(answer)) {
-            backoff.failed();
             return;
         }
         if (answer.isTokenDenied()) {
@@ -154,7 +154,6 @@ final class AgentAccessPoll {
     }
 
     private void warn(String problem) {
-        backoff.failed();
         log.warnOnce(TOPIC, problem, problem);
     }
 }

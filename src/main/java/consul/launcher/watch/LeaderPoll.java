@@ -29,7 +29,7 @@ final class LeaderPoll {
     private final BooleanSupplier isEnding;
     private final Log log;
     private final int pollsBeforeWarning;
-    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
 
     private int pollsWithoutAnswer;
     private boolean hasEverAnswered;

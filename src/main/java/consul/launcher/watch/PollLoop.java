@@ -249,7 +249,7 @@ final class PollLoop {
                 .formation()
                 .ifPresent(formation -> attempt(
                         () -> formation.poll(seen.hasLeader(), agent.clock().instant())));
-        access.poll(seen, readiness.isReady());
+        access.poll(seen, readiness.isReady(), agent.clock().instant());
         if (access.isOwnAgent()) {
             tracker.update(seen);
         } else {

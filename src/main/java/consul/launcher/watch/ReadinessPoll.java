@@ -30,7 +30,7 @@ final class ReadinessPoll {
     private final Log changes;
     private final Log failures;
 
-    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
     private volatile AgentObservation latest = AgentObservation.NONE;
     private ApiAnswer<String> lastRead = AgentObservation.NONE.leader();
     private RestoreService.Lookup restoreLookup = RestoreService.Lookup.NONE;

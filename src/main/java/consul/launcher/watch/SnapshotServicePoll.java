@@ -22,7 +22,7 @@ final class SnapshotServicePoll {
 
     private final ConsulClient agent;
     private final SnapshotService service;
-    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
 
     /// True at first, because Consul keeps a registered service across a restart.
     private boolean mayBeRegistered = true;

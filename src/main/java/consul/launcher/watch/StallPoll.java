@@ -2,7 +2,7 @@ package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.DenialBackoff;
 import consul.launcher.watch.health.StallProbe;
 import consul.launcher.watch.health.StallProbe.Progress;
 import java.time.Duration;
@@ -14,15 +14,12 @@ import java.util.function.Predicate;
 final class StallPoll {
 
     private static final Duration INTERVAL = Duration.ofSeconds(20);
-    private static final int POLLS_PER_MINUTE = 3;
     private static final String TOPIC = "stall";
 
     private final StallProbe probe;
     private final Predicate<Instant> hasDiskStalledSince;
     private final Log log;
-
-    /// Consul logs each request with a token that it doesn't know.
-    private final PollBackoff denials = new PollBackoff(5 * POLLS_PER_MINUTE, 60 * POLLS_PER_MINUTE);
+    private final DenialBackoff backoff = new DenialBackoff();
 
     private Instant due;
 
@@ -38,19 +35,16 @@ final class StallPoll {
             probe.reset();
             due = now.plus(INTERVAL);
         }
-        if (now.isBefore(due)) {
+        if (now.isBefore(due) || backoff.isPaused(now)) {
             return;
         }
         due = now.plus(INTERVAL);
-        if (denials.skipsPoll()) {
-            return;
-        }
         ApiAnswer<Progress> answer = probe.observe(now);
         if (answer instanceof ApiAnswer.Ok(Progress progress)) {
-            denials.reset();
+            backoff.reset();
             report(progress, now);
         } else if (answer instanceof ApiAnswer.Denied) {
-            denials.failed();
+            backoff.denied(now);
         }
     }
 

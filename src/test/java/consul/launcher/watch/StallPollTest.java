@@ -161,6 +161,6 @@ final class StallPollTest {
 
         pollFor(3600);
 
-        assertEquals(6, agent.asked("/v1/operator"));
+        assertEquals(15, agent.asked("/v1/operator"));
     }
 }

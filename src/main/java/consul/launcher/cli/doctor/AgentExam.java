@@ -142,8 +142,8 @@ public record AgentExam(
     }
 
     private void checkCatalog(ConsulClient agent, List<String> arguments) {
-        var probe = new CatalogProbe(agent, ExpectedNode.of(ExplicitSettings.of(arguments), dataDirectory(arguments)));
-        catalog.run(probe::observe);
+        ExpectedNode node = ExpectedNode.of(ExplicitSettings.of(arguments), dataDirectory(arguments));
+        catalog.run(new CatalogProbe(agent, node, SteadyClock.start())::observe);
     }
 
     private static ServerAnswers askServers(ConsulClient agent) {

@@ -1,17 +1,14 @@
 package consul.launcher.common.time;
 
-/// Skips polls after failures: none after the first failure, and more after each further one.
+/// Skips polls after failures: none after the first failure, and one more after each further one.
 public final class PollBackoff {
 
-    private final int step;
     private final int max;
     private int failures;
     private int pollsToSkip;
 
-    /// @param step how many more polls are skipped after each failure
     /// @param max the most polls that are skipped in a row
-    public PollBackoff(int step, int max) {
-        this.step = step;
+    public PollBackoff(int max) {
         this.max = max;
     }
 
@@ -25,7 +22,7 @@ public final class PollBackoff {
     }
 
     public void failed() {
-        pollsToSkip = Math.min(max, step * failures);
+        pollsToSkip = Math.min(max, failures);
         failures++;
     }
 

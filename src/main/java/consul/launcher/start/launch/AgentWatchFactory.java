@@ -210,7 +210,7 @@ final class AgentWatchFactory {
     }
 
     private CatalogPoll catalogPoll(ConsulClient client, ProtectionTracker faults, SteadyClock clock) {
-        var probe = new CatalogProbe(client, expectedNode());
+        var probe = new CatalogProbe(client, expectedNode(), clock);
         return new CatalogPoll(probe::observe, faults::add, clock.instant(), log);
     }
 

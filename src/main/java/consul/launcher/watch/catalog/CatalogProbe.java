@@ -9,8 +9,9 @@ import consul.launcher.agent.api.CatalogClient.Token;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.DenialBackoff;
 import consul.launcher.host.container.NetworkInterfaces;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,11 +23,9 @@ import java.util.Set;
 /// service. It must also be the anonymous token, unless the servers are older than Consul 1.11.
 public final class CatalogProbe {
 
-    /// Consul logs each request with an unknown token, so a denied token is tried less and less often.
-    private static final int MAX_SKIPPED_OBSERVATIONS = 7;
-
     private final ConsulClient agent;
     private final ExpectedNode expected;
+    private final InstantSource clock;
     private final WithToken launcherToken;
     private final WithToken defaultToken;
 
@@ -34,9 +33,10 @@ public final class CatalogProbe {
     private boolean isSelfDenied;
 
     /// @param expected identifies the agent for a token without the rule `agent`
-    public CatalogProbe(ConsulClient agent, ExpectedNode expected) {
+    public CatalogProbe(ConsulClient agent, ExpectedNode expected, InstantSource clock) {
         this.agent = agent;
         this.expected = expected;
+        this.clock = clock;
         this.launcherToken = new WithToken(new CatalogClient(agent, Token.LAUNCHER));
         this.defaultToken = new WithToken(new CatalogClient(agent, Token.DEFAULT));
     }
@@ -77,7 +77,7 @@ public final class CatalogProbe {
     private final class WithToken {
 
         private final CatalogClient client;
-        private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_OBSERVATIONS);
+        private final DenialBackoff backoff = new DenialBackoff();
 
         /// Of the last observation. The agent's description is large, and is read again only if something differs.
         private Optional<LocalNode> known = Optional.empty();
@@ -87,14 +87,14 @@ public final class CatalogProbe {
         }
 
         ApiAnswer<CatalogObservation> observe() {
-            if (backoff.skipsPoll()) {
+            if (backoff.isPaused(clock.instant())) {
                 return hidden();
             }
             ApiAnswer<LocalNode> node = known.isPresent() ? new ApiAnswer.Ok<>(known.get()) : identify(client);
             ApiAnswer<CatalogObservation> answer = node.then(this::read).then(this::confirm);
             known = answer.toOptional().map(CatalogObservation::node);
             if (answer instanceof ApiAnswer.Denied) {
-                backoff.failed();
+                backoff.denied(clock.instant());
             } else {
                 backoff.reset();
             }

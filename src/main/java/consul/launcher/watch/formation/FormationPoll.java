@@ -2,6 +2,7 @@ package consul.launcher.watch.formation;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.time.DenialBackoff;
 import consul.launcher.watch.health.Timed;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ public final class FormationPoll {
 
     private final Supplier<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> probe;
     private final Log log;
+    private final DenialBackoff backoff = new DenialBackoff();
     private Optional<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> pending = Optional.empty();
     private Timed<Optional<FormationCause>> seen;
     private Instant lastLook;
@@ -33,7 +35,7 @@ public final class FormationPoll {
     public FormationPoll(
             Supplier<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> probe, Instant start, Log log) {
         this.probe = probe;
-        this.log = log;
+        this.log = log.withoutRepetitions();
         this.seen = new Timed<>(Optional.empty(), start);
         this.lastLook = start;
     }
@@ -44,7 +46,7 @@ public final class FormationPoll {
         if (isOver) {
             return;
         }
-        if (pending.isEmpty() && !now.isBefore(lastLook.plus(PAUSE))) {
+        if (pending.isEmpty() && !now.isBefore(lastLook.plus(PAUSE)) && !backoff.isPaused(now)) {
             lastLook = now;
             pending = Optional.of(probe.get());
         }
@@ -57,10 +59,10 @@ public final class FormationPoll {
 
     private void judge(ApiAnswer<Optional<FormationFacts>> answer) {
         if (answer instanceof ApiAnswer.Denied) {
-            // Consul may log each denial, so this isn't tried again.
-            isOver = true;
+            backoff.denied(lastLook);
             log.info("no leader yet, and the launcher may not look for the cause: " + FormationProbe.IF_DENIED);
         } else if (answer instanceof ApiAnswer.Ok(Optional<FormationFacts> facts)) {
+            backoff.reset();
             isOver = facts.isEmpty();
             facts.ifPresent(this::warnIfItLasts);
         }

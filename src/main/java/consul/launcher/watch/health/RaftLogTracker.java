@@ -10,6 +10,7 @@ import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.time.DenialBackoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,20 +26,17 @@ final class RaftLogTracker {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(6);
 
-    /// Consul logs each refusal as an error.
-    private static final Duration DENIED_INTERVAL = Duration.ofMinutes(2);
-
     private final Agents agents;
     private final LauncherFiles files;
     private final InstantSource clock;
     private final Log log;
+    private final DenialBackoff backoff = new DenialBackoff();
 
     private RaftLogCompleteness completeness;
     private boolean hasDiverged;
     private String ownAddress = "";
     private List<RaftServer> configuration = List.of();
     private Instant nextSave = Instant.MIN;
-    private Instant nextComparison = Instant.MIN;
 
     RaftLogTracker(Agents agents, LauncherFiles files, InstantSource clock, Log log) {
         this.agents = agents;
@@ -91,7 +89,7 @@ final class RaftLogTracker {
     }
 
     private void compareIfDue(AgentObservation seen) {
-        if (!seen.hasLeader() || clock.instant().isBefore(nextComparison)) {
+        if (!seen.hasLeader() || backoff.isPaused(clock.instant())) {
             return;
         }
         Optional<CaughtUpMark> before = completeness.complete();
@@ -108,11 +106,12 @@ final class RaftLogTracker {
         Instant now = clock.instant();
         ApiAnswer<AgentReport> answer = agents.self();
         if (answer instanceof ApiAnswer.Denied) {
-            nextComparison = now.plus(DENIED_INTERVAL);
+            backoff.denied(now);
         }
         if (!(answer instanceof ApiAnswer.Ok(AgentReport self))) {
             return;
         }
+        backoff.reset();
         ownAddress = self.address();
         RaftStats ownLog = self.raft();
         configuration = ownLog.configuration();

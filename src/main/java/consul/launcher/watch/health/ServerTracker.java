@@ -6,6 +6,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
+import consul.launcher.common.time.DenialBackoff;
 import consul.launcher.watch.health.AgentState.Servers;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +22,8 @@ final class ServerTracker {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final Duration LEADERLESS_INTERVAL = Duration.ofSeconds(2);
 
-    /// Consul logs each refusal as an error.
-    private static final Duration DENIED_INTERVAL = Duration.ofMinutes(1);
+    /// A denial is logged only if it lasts this long.
+    private static final Duration DENIAL_PATIENCE = Duration.ofMinutes(1);
 
     /// The catalog shows what gossip can miss: a server that has moved to another instance and kept its address.
     private static final Duration CATALOG_INTERVAL = Duration.ofMinutes(5);
@@ -31,6 +32,7 @@ final class ServerTracker {
     private final Agents agents;
     private final InstantSource clock;
     private final Log log;
+    private final DenialBackoff backoff = new DenialBackoff();
 
     private Timed<Servers> servers;
     private boolean hadLeader;
@@ -56,30 +58,38 @@ final class ServerTracker {
     void compareWith(List<RaftServer> latest) {
         if (!latest.equals(configuration)) {
             configuration = latest;
-            nextList = Instant.MIN;
+            listAtOnce();
         }
+    }
+
+    private void listAtOnce() {
+        nextList = Instant.MIN;
+        backoff.reset();
     }
 
     void update(AgentObservation seen) {
         Instant now = clock.instant();
-        boolean isDue = seen.hasLeader() != hadLeader || !now.isBefore(nextList);
+        if (seen.hasLeader() != hadLeader) {
+            listAtOnce();
+        }
         hadLeader = seen.hasLeader();
         if (!seen.hasLeader()) {
             // Servers may be replaced during an outage.
             nextCatalogRead = Instant.MIN;
         }
-        if (!isDue || !isNeeded(seen)) {
+        if (now.isBefore(nextList) || backoff.isPaused(now) || !isNeeded(seen)) {
             return;
         }
         ApiAnswer<List<Member>> answer = agents.servers();
         if (answer instanceof ApiAnswer.Ok(List<Member> listed)) {
+            backoff.reset();
             nextList = now.plus(seen.hasLeader() ? INTERVAL : LEADERLESS_INTERVAL);
             Set<Member> members = Set.copyOf(listed);
             servers = servers.update(new Servers(true, members, instancesOf(members, seen)), now);
         } else if (answer instanceof ApiAnswer.Denied) {
-            nextList = now.plus(DENIED_INTERVAL);
+            backoff.denied(now);
             servers = servers.update(Servers.UNKNOWN, now);
-            if (!seen.hasLeader() && servers.hasLasted(DENIED_INTERVAL, now)) {
+            if (!seen.hasLeader() && servers.hasLasted(DENIAL_PATIENCE, now)) {
                 log.info("no leader, and the local agent can't be asked for its members: " + answer.describe());
             }
         }

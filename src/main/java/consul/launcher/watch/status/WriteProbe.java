@@ -5,9 +5,11 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.HttpRestriction;
 import consul.launcher.agent.api.StateClient;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.SteadyClock;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,22 +59,22 @@ public final class WriteProbe {
     private final ConsulClient agent;
     private final Duration patience;
     private final Duration pause;
-
-    /// Consul logs each request that it forbids.
-    private final PollBackoff forbidden = new PollBackoff(5, 60);
+    private final InstantSource clock;
+    private final DenialBackoff backoff = new DenialBackoff();
 
     private WriteResult lastForbidden = UNKNOWN_TOKEN;
 
     private Write write = new Write("", CompletableFuture.completedFuture(Optional.empty()));
 
     public WriteProbe(ConsulClient agent) {
-        this(agent, PATIENCE);
+        this(agent, PATIENCE, SteadyClock.start());
     }
 
-    WriteProbe(ConsulClient agent, Duration patience) {
+    WriteProbe(ConsulClient agent, Duration patience, InstantSource clock) {
         this.agent = agent;
         this.patience = patience;
         this.pause = patience.dividedBy(ATTEMPTS);
+        this.clock = clock;
     }
 
     /// Waits for up to [#PATIENCE].
@@ -88,7 +90,7 @@ public final class WriteProbe {
             return new WriteResult.NoLeader();
         }
         var read = deadline.ask(() -> agent.readFromLeader(deadline.requestTimeout()));
-        WriteResult result = forbidden.skipsPoll() ? lastForbidden : noted(awaitWrite(leader, deadline));
+        WriteResult result = backoff.isPaused(clock.instant()) ? lastForbidden : noted(awaitWrite(leader, deadline));
         return switch (result) {
             case WriteResult.Committed _, WriteResult.Late _, WriteResult.NoLeader _, WriteResult.NoRead _ -> result;
             case WriteResult.NotChecked _ -> failureOf(read.join(), deadline).orElse(result);
@@ -99,9 +101,9 @@ public final class WriteProbe {
     private WriteResult noted(WriteResult result) {
         if (result.equals(UNKNOWN_TOKEN) || RESTRICTED.containsValue(result)) {
             lastForbidden = result;
-            forbidden.failed();
+            backoff.denied(clock.instant());
         } else {
-            forbidden.reset();
+            backoff.reset();
         }
         return result;
     }

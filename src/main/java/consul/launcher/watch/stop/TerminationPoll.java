@@ -25,7 +25,7 @@ public final class TerminationPoll {
     private final LeaveProcedure leave;
     private final Log announcements;
     private final Log failures;
-    private final PollBackoff backoff = new PollBackoff(1, MAX_SKIPPED_POLLS);
+    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
 
     private volatile Timed<AgentState.Instance> instance;
 

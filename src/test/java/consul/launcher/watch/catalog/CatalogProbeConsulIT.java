@@ -157,7 +157,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
     /// A new probe each time, since one that was denied skips observations.
     private ApiAnswer<CatalogObservation> observe(LocalAgent agent) {
         ConsulClient client = clients.computeIfAbsent(agent, CatalogProbeConsulIT::connect);
-        return new CatalogProbe(client, new ExpectedNode(derivedNodeId(agent), agent.data())).observe();
+        return new CatalogProbe(client, new ExpectedNode(derivedNodeId(agent), agent.data()), Instant::now).observe();
     }
 
     private static ConsulClient connect(LocalAgent agent) {

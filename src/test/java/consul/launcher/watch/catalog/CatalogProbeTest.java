@@ -11,6 +11,7 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.Member;
 import consul.launcher.testkit.FakeAgent;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class CatalogProbeTest {
     private final FakeAgent agent = new FakeAgent("1", 1);
 
     private final String entry = "/v1/catalog/node-services/" + agent.name;
+    private Instant now = Instant.EPOCH;
     private final CatalogProbe probe = probeOf(agent.id);
 
     @BeforeEach
@@ -109,7 +111,7 @@ final class CatalogProbeTest {
     @Test
     void repeatsADeniedRequestAtAHostNameOnlyOnceItIsAllowed() {
         var expected = new ExpectedNode(Optional.of(agent.id), Path.of("unused"));
-        var named = new CatalogProbe(agent.own(expected, "agent.test"), expected);
+        var named = new CatalogProbe(agent.own(expected, "agent.test"), expected, () -> now);
         agent.denied.add(SELF);
         agent.keys.put(AUTHORIZE, NOT_ALLOWED);
         for (int i = 0; i < 20; i++) {
@@ -126,6 +128,7 @@ final class CatalogProbeTest {
     void triesUnknownTokensLessAndLessOften() {
         agent.denied.add("/");
         for (int i = 0; i < 40; i++) {
+            now = now.plusSeconds(42);
             assertInstanceOf(ApiAnswer.Denied.class, probe.observe());
         }
 
@@ -159,6 +162,6 @@ final class CatalogProbeTest {
 
     private CatalogProbe probeOf(String nodeId) {
         var expected = new ExpectedNode(Optional.of(nodeId), Path.of("unused"));
-        return new CatalogProbe(agent.own(expected), expected);
+        return new CatalogProbe(agent.own(expected), expected, () -> now);
     }
 }

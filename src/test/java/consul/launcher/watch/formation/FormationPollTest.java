@@ -74,13 +74,24 @@ final class FormationPollTest {
     }
 
     @Test
-    void saysThatItMayNotLookAndDoesNotAskAgain() {
+    void saysOnceThatItMayNotLookAndAsksLessAndLessOften() {
         answer = new ApiAnswer.Denied<>("node = \"read\"");
 
         pass(600);
 
-        assertEquals(1, looks);
+        assertEquals(5, looks);
         assertEquals(1, log.count("may not look for the cause"), log::toString);
+    }
+
+    @Test
+    void namesTheCauseOnceItsTokenWorks() {
+        answer = new ApiAnswer.Denied<>("node = \"read\"");
+        pass(3600);
+        show("s1:expect=3", "-", "-");
+
+        pass(330);
+
+        assertEquals(1, log.count(WARNING + "1 of the 3 expected servers"), log::toString);
     }
 
     private CompletableFuture<ApiAnswer<Optional<FormationFacts>>> look() {

@@ -95,14 +95,14 @@ final class ServerTrackerTest {
     }
 
     @Test
-    void asksOnceAMinuteAndSaysSoOnceIfTheTokenIsRefused() {
+    void asksLessAndLessOftenAndSaysSoOnceIfTheTokenIsRefused() {
         agent.denied.add(MEMBERS);
 
         for (int i = 0; i < 180; i++) {
             pollAfter(1, NO_LEADER);
         }
 
-        assertEquals(3, agent.asked(MEMBERS));
+        assertEquals(6, agent.asked(MEMBERS));
         assertEquals(1, log.count("can't be asked for its members"));
     }
 

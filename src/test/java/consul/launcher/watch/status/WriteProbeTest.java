@@ -27,8 +27,9 @@ final class WriteProbeTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
 
-    private final WriteProbe probe = new WriteProbe(agent.open());
-    private final WriteProbe impatient = new WriteProbe(agent.open(), Duration.ofMillis(400));
+    private Instant now = Instant.EPOCH;
+    private final WriteProbe probe = new WriteProbe(agent.open(), WriteProbe.PATIENCE, () -> now);
+    private final WriteProbe impatient = new WriteProbe(agent.open(), Duration.ofMillis(400), () -> now);
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
 
     @BeforeEach
@@ -76,10 +77,11 @@ final class WriteProbeTest {
         agent.denied.add(TXN);
 
         for (int line = 0; line < 30; line++) {
+            now = now.plusSeconds(60);
             assertTrue(probe.ask(LEADER).works());
         }
 
-        assertEquals(4, agent.asked(WRITE));
+        assertEquals(8, agent.asked(WRITE));
     }
 
     @Test
