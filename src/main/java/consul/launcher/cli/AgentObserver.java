@@ -12,8 +12,8 @@ import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.host.process.RunningAgents.Agent;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.Readiness;
@@ -51,7 +51,7 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
 
     /// The launcher may not have polled since the client joined, so this makes the launcher's lookup.
     private boolean awaitsRestartWithoutCache() {
-        return AgentLocator.process(context)
+        return TargetAgent.process(context)
                         .filter(AgentObserver::isClientWithLaunchersCache)
                         .isPresent()
                 && CachedLookup.of(agent, CachedLookup.FIRST_NAME).outcome() == Outcome.NO_STREAM_SERVED;
@@ -60,7 +60,7 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
     private static boolean isClientWithLaunchersCache(Agent process) {
         return process.arguments().contains(AgentArguments.DNS_CACHE)
                 && process.isSupervised()
-                && !AgentLocator.commandOf(process).contains(AgentArguments.DNS_CACHE)
+                && !TargetAgent.commandOf(process).contains(AgentArguments.DNS_CACHE)
                 && !ExplicitSettings.of(process.arguments()).isOn("-server", "server");
     }
 
@@ -78,6 +78,6 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
                 && settings.snapshot().location().isPresent()
                 && new FailSafe(settings).allowsSnapshots();
         return takesSnapshots
-                && new NewServerMark(AgentLocator.dataDirectory(context)).awaitsRestore(settings.snapshot());
+                && new NewServerMark(TargetAgent.dataDirectory(context)).awaitsRestore(settings.snapshot());
     }
 }

@@ -21,19 +21,19 @@ import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.hooks.LifecycleHookExam;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.PassedServers;
-import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.status.MissingVoters;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +80,7 @@ final class DoctorCommand {
 
     /// Only for the agent that runs here. Other arguments may mean another agent.
     private Optional<WriteExam> beginWrite(List<String> words) {
-        if (!words.isEmpty() || AgentLocator.process(context).isEmpty()) {
+        if (!words.isEmpty() || TargetAgent.process(context).isEmpty()) {
             return Optional.empty();
         }
         Optional<WriteExam> write = new OutageSurvey(context).agent().map(agent -> new WriteExam(agent, report));
@@ -94,7 +94,7 @@ final class DoctorCommand {
         }
         // Each check must describe the same agent.
         List<List<String>> running =
-                AgentLocator.running(context).stream().limit(1).toList();
+                TargetAgent.running(context).stream().limit(1).toList();
         List<String> arguments = agentArguments(words, running);
 
         Identity identity = new MetadataExam(context.settings().metadata(), identityRule(arguments), report).run();
@@ -107,7 +107,7 @@ final class DoctorCommand {
         settingsExam.run();
         checkData(planned, identity, running);
         RunningSetup setup = setupOf(words, planned, identity);
-        settingsExam.reportWarnings(setup.agent().start() == AgentSetup.Start.FOREIGN);
+        settingsExam.reportWarnings(setup.agent().start() == ProtectionSetup.Start.FOREIGN);
         var protections = new ProtectionExam(setup, report);
         Ec2Exam ec2 = new Ec2Exam(settings, identity, report);
         ec2.run();
@@ -118,14 +118,14 @@ final class DoctorCommand {
         if (role == AgentRole.SERVER) {
             LifecycleHookExam.of(settings, identity, ec2.client()).ifPresent(exam -> protections.add(exam.observe()));
         }
-        Path data = AgentLocator.dataDirectory(context);
+        Path data = TargetAgent.dataDirectory(context);
         new SnapshotAge(setup.agent(), data, context.clock().instant())
                 .observe()
                 .ifPresent(protections::add);
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
-        var process = AgentLocator.process(context);
+        var process = TargetAgent.process(context);
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
         new AgentExam(
                         settings,

@@ -7,7 +7,7 @@ import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
 import consul.launcher.watch.formation.FormationProbe.View;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.util.Optional;
 
 /// Finds the [FormationFacts] for `doctor`, `wait` and `recovery status`.
@@ -21,7 +21,7 @@ record FormationSurvey(LauncherContext context) {
         }
         Optional<Integer> ownSize = RunningSetup.find(context)
                 .map(RunningSetup::agent)
-                .flatMap(AgentSetup::configuration)
+                .flatMap(ProtectionSetup::configuration)
                 .map(explicit -> explicit.expectedServers().orElse(0));
         View view = View.REMOTE;
         if (ownSize.isPresent()) {

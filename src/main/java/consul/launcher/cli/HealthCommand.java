@@ -3,16 +3,16 @@ package consul.launcher.cli;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
-import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.host.process.RunningAgents;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
@@ -58,7 +58,7 @@ final class HealthCommand implements Callable<Integer> {
     public Integer call() {
         // Require a Consul process in this container: the agent that answers at the address may belong to the task that
         // this task is replacing.
-        Optional<RunningAgents.Agent> agent = AgentLocator.process(context);
+        Optional<RunningAgents.Agent> agent = TargetAgent.process(context);
         Optional<ProcessIdentity> consul = agent.flatMap(running -> ProcessIdentity.of(running.process()));
         if (consul.isEmpty()) {
             return fail("not healthy: no agent runs in this container");
@@ -77,11 +77,11 @@ final class HealthCommand implements Callable<Integer> {
 
     private AgentCondition probe(List<String> arguments, HealthCheck before) {
         ConsulApiSettings settings = ReadyCommand.settings(context.settings());
-        var definition = new AgentDefinition(context.settings().agent(), ExplicitSettings.of(arguments));
+        var configured = new ConfiguredAgent(context.settings().agent(), ExplicitSettings.of(arguments));
         try {
             var agent = new ConsulClient(ApiLocator.api(settings, List.of(arguments)), settings, TIMEOUT);
             AgentObservation seen = new AgentObserver(context, agent).take(RestoreService.DELAY);
-            return new ConditionProbe(definition.role().orElse(AgentRole.CLIENT), agent).find(seen, before);
+            return new ConditionProbe(configured.role().orElse(AgentRole.CLIENT), agent).find(seen, before);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage()));
         }

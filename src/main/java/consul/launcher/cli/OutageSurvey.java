@@ -7,9 +7,9 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ServerAnswers;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.status.MissingVoters;
 import java.time.Duration;
@@ -75,7 +75,7 @@ record OutageSurvey(LauncherContext context) {
         try {
             ConsulApiSettings settings = ReadyCommand.settings(context.settings());
             return Optional.of(
-                    new ConsulClient(ApiLocator.api(settings, AgentLocator.running(context)), settings, TIMEOUT));
+                    new ConsulClient(ApiLocator.api(settings, TargetAgent.running(context)), settings, TIMEOUT));
         } catch (LaunchException | TlsException e) {
             return Optional.empty();
         }

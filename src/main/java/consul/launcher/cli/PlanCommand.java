@@ -7,9 +7,9 @@ import consul.launcher.common.log.UrlMasker;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
@@ -63,7 +63,7 @@ record PlanCommand(LauncherContext context) {
     /// Empty if there is no such agent, or if the caller can't stand in for it, as another user or on its host. The
     /// plan is then that of `run` without arguments, which starts plain `consul`.
     private Optional<LaunchPlanResult> planRunningAgent(LaunchPlanner planner) {
-        Optional<List<String>> command = AgentLocator.process(context).map(AgentLocator::commandOf);
+        Optional<List<String>> command = TargetAgent.process(context).map(TargetAgent::commandOf);
         if (command.isEmpty()) {
             context.log().info("no single agent runs here: for a server's plan use consul-launcher plan agent -server");
             return Optional.empty();

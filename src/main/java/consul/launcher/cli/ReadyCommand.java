@@ -10,9 +10,9 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
@@ -75,7 +75,7 @@ final class ReadyCommand implements Callable<Integer> {
     ///
     /// @param tokenPatience see [RestoreService#find]
     Optional<String> problem(ConsulApiSettings settings, Duration tokenPatience) {
-        Address address = ApiLocator.api(settings, AgentLocator.running(context));
+        Address address = ApiLocator.api(settings, TargetAgent.running(context));
         try {
             ConsulClient agent = new ConsulClient(address, settings, TIMEOUT);
             Optional<String> problem = Readiness.problem(new AgentObserver(context, agent).take(tokenPatience));

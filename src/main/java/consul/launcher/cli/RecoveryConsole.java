@@ -15,13 +15,13 @@ import consul.launcher.operator.recovery.ApplyOrderHandler;
 import consul.launcher.operator.recovery.ApplyProgress;
 import consul.launcher.operator.recovery.OutageReport;
 import consul.launcher.operator.recovery.RecoveryStatusText;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.formation.FormationFacts;
-import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.FaultFile;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.status.MissingVoters;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -57,7 +57,7 @@ final class RecoveryConsole {
 
     RecoveryConsole(LauncherContext context) {
         this.context = context;
-        this.files = new LauncherFiles(AgentLocator.dataDirectory(context));
+        this.files = new LauncherFiles(TargetAgent.dataDirectory(context));
         this.status = new RecoveryStatusText(files, context.clock());
         this.text = new RecoveryText(Terminal.of(context));
     }
@@ -236,7 +236,7 @@ final class RecoveryConsole {
 
     /// The newest snapshot, and any problem of this server's last snapshot round, such as a blocked restore.
     private String snapshots() {
-        AgentSetup agent = RunningSetup.findOrAssume(context).agent();
+        ProtectionSetup agent = RunningSetup.findOrAssume(context).agent();
         var age = new SnapshotAge(agent, files.data(), context.clock().instant());
         Optional<String> newest = age.observe().map(Observation::text);
         if (newest.isEmpty()) {

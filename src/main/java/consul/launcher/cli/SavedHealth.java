@@ -1,7 +1,7 @@
 package consul.launcher.cli;
 
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
 import java.util.Optional;
@@ -21,7 +21,7 @@ record SavedHealth(LauncherContext context) {
     }
 
     private boolean isUnsupervised() {
-        return AgentLocator.process(context)
+        return TargetAgent.process(context)
                 .filter(process -> !process.isSupervised())
                 .isPresent();
     }

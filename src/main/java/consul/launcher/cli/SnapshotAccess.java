@@ -12,9 +12,9 @@ import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.operator.store.TransferProgress;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -75,7 +75,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     ConsulClient agent() {
         ConsulApiSettings settings = ReadyCommand.settings(context.settings());
         try {
-            return new ConsulClient(AgentLocator.onlyApi(settings, AgentLocator.running(context)), settings, TIMEOUT);
+            return new ConsulClient(TargetAgent.onlyApi(settings, TargetAgent.running(context)), settings, TIMEOUT);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.CONFIGURATION, String.valueOf(e.getMessage()));
         }

@@ -13,7 +13,7 @@ import consul.launcher.operator.snapshot.SnapshotPolicy;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.Optional;
 /// Checks in the store that the datacenter's newest snapshot is no older than the schedule allows.
 ///
 /// @param data the data directory
-record SnapshotAge(AgentSetup agent, Path data, Instant now) {
+record SnapshotAge(ProtectionSetup agent, Path data, Instant now) {
 
     /// Empty if no snapshot store is configured, or its settings are invalid.
     Optional<Observation> observe() {

@@ -24,9 +24,9 @@ import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.AlarmFactsProbe;
@@ -74,14 +74,14 @@ final class StatusSurvey {
     private final Set<Question> late = EnumSet.noneOf(Question.class);
 
     StatusSurvey(LauncherContext context, Duration timeout) throws TlsException {
-        List<List<String>> running = AgentLocator.running(context);
+        List<List<String>> running = TargetAgent.running(context);
         this.context = context;
-        this.isDiskLate = AgentLocator.waitsForDisk(context, Collections.min(List.of(DISK_LIMIT, timeout)));
+        this.isDiskLate = TargetAgent.waitsForDisk(context, Collections.min(List.of(DISK_LIMIT, timeout)));
         this.setup = isDiskLate
                 ? RunningSetup.assumed(context.settings(), AgentRole.SERVER)
                 : RunningSetup.findOrAssume(context);
         this.settings = setup.agent().settings();
-        this.data = AgentLocator.dataDirectory(context);
+        this.data = TargetAgent.dataDirectory(context);
         this.deadline = new Deadline(timeout);
         ConsulApiSettings api = ReadyCommand.settings(settings);
         this.agent = new ConsulClient(ApiLocator.api(api, running), api, deadline.requestTimeout());

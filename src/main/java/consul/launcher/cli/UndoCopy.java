@@ -7,8 +7,8 @@ import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.snapshot.SnapshotDownload.Source;
 import consul.launcher.operator.snapshot.UnwrittenSnapshot;
 import consul.launcher.operator.store.StoredSnapshot;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -89,10 +89,10 @@ record UndoCopy(
     }
 
     private static Optional<SnapshotRoom> serverRoom(LauncherContext context) {
-        if (AgentLocator.waitsForDisk(context, DISK_PATIENCE)) {
+        if (TargetAgent.waitsForDisk(context, DISK_PATIENCE)) {
             return Optional.empty();
         }
-        return Optional.of(SnapshotRoom.measure(AgentLocator.dataDirectory(context)))
+        return Optional.of(SnapshotRoom.measure(TargetAgent.dataDirectory(context)))
                 .filter(SnapshotRoom::isOfServer);
     }
 }

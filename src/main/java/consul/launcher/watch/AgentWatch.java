@@ -14,7 +14,7 @@ import consul.launcher.host.process.AgentControl;
 import consul.launcher.host.process.SupervisorListener;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.DutyProfile;
 import consul.launcher.watch.stop.ClientDrain;
 import consul.launcher.watch.stop.LastSnapshot;
 import consul.launcher.watch.stop.LeadershipTransfer;
@@ -154,7 +154,7 @@ public final class AgentWatch implements SupervisorListener {
         return agent.profile().isServer() && agent.stopping().leaveSignals().contains(stopSignal);
     }
 
-    private boolean isDrained(AgentProfile agent) {
+    private boolean isDrained(DutyProfile agent) {
         return agent.role() == AgentRole.CLIENT && leaveMode == LeaveMode.WITH_INSTANCE;
     }
 

@@ -11,7 +11,7 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
-import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe;
 import consul.launcher.watch.health.Timed;
 import consul.launcher.watch.protection.Protections;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /// Keeps the [HealthFile] of a supervised agent up to date, and restarts a client that hangs. Runs on its own thread,
 /// because it waits a long time for agents that don't answer, and the [PollLoop] must continue meanwhile. The
-/// [CatalogPoll] and the [StallPoll] run here for the same reason: their requests can wait for a leader.
+/// [CatalogPoll] and the [RaftLogStallPoll] run here for the same reason: their requests can wait for a leader.
 final class HealthLoop {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ final class HealthLoop {
     private final BooleanSupplier isEnding;
     private final OutageEvidence outage;
     private final ConditionProbe probe;
-    private final StallPoll stall;
+    private final RaftLogStallPoll stall;
     private final Log log;
     private final Log failures;
 
@@ -54,8 +54,8 @@ final class HealthLoop {
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
                 agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
-        var stallProbe = new StallProbe(agent.client(), agent.files().data());
-        this.stall = new StallPoll(
+        var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());
+        this.stall = new RaftLogStallPoll(
                 stallProbe, this::hasDiskStalledSince, agent.clock().instant(), log);
         this.log = log;
         this.failures = log.withoutRepetitions();

@@ -7,7 +7,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.PollBackoff;
 import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.DutyProfile;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -24,7 +24,7 @@ final class LeaderPoll {
 
     private static final ApiAnswer<String> NO_LEADER = new ApiAnswer.Ok<>("");
 
-    private final AgentProfile profile;
+    private final DutyProfile profile;
     private final ConsulClient agent;
     private final BooleanSupplier isEnding;
     private final Log log;
@@ -34,7 +34,7 @@ final class LeaderPoll {
     private int pollsWithoutAnswer;
     private boolean hasEverAnswered;
 
-    LeaderPoll(AgentProfile profile, ConsulClient agent, BooleanSupplier isEnding, Log log) {
+    LeaderPoll(DutyProfile profile, ConsulClient agent, BooleanSupplier isEnding, Log log) {
         this.profile = profile;
         this.agent = agent;
         this.isEnding = isEnding;

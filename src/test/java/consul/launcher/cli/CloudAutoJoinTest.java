@@ -2,7 +2,7 @@ package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -115,7 +115,7 @@ final class CloudAutoJoinTest {
 
     private static Discovery discoveryOf(String... arguments) {
         Settings settings = Settings.read(new Environment(Map.of()));
-        var agent = new AgentDefinition(settings.agent(), ExplicitSettings.of(List.of(arguments)));
+        var agent = new ConfiguredAgent(settings.agent(), ExplicitSettings.of(List.of(arguments)));
         return Discovery.of(agent, Optional.empty(), new Diagnostics());
     }
 

@@ -15,8 +15,8 @@ import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.testkit.MockServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -316,8 +316,7 @@ final class DoctorTest {
                     "consul\0agent\0-data-dir=" + home.resolve(name) + "\0-node=" + name + "\0");
         }
         LauncherContext context = line.context(home.resolve("proc"), home.resolve("etc"), "");
-        assertEquals(
-                List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), AgentLocator.running(context));
+        assertEquals(List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), TargetAgent.running(context));
     }
 
     @ParameterizedTest
@@ -336,7 +335,7 @@ final class DoctorTest {
 
         LauncherContext context = line.context(home.resolve("proc"), home.resolve("etc"), "");
 
-        assertEquals(found, AgentLocator.running(context).size());
+        assertEquals(found, TargetAgent.running(context).size());
     }
 
     /// The launcher's `-data-dir` beats `data_dir` in a file.

@@ -7,7 +7,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.time.Durations;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.DutyProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ final class TypedValuesTest {
         String features = "CONSUL_SNAPSHOT_URL=s3://bucket;CONSUL_LAUNCH_HOOK=in;";
         PlannedAgent agent = plan(SERVER + features + name + "=x").starts().says(name);
 
-        AgentProfile profile = AgentProfile.of(
+        DutyProfile profile = DutyProfile.of(
                 AgentRole.SERVER, agent.settings(), agent.result().discovery(), "");
 
         assertEquals(duties, profile.duties().stream().map(Duty::name).collect(Collectors.joining(" ")));

@@ -13,9 +13,9 @@ import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import consul.launcher.watch.dispatch.DutySchedule;
 import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.AgentStateTracker;
+import consul.launcher.watch.health.DutyProfile;
 import consul.launcher.watch.health.Timed;
 import consul.launcher.watch.health.WakeRule;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class DutyDriver {
     /// A reply comes a little after its call, so a pause of one poll interval skips a poll.
     private static final Duration STEP_TIME = Duration.ofMillis(1);
 
-    private final AgentProfile profile;
+    private final DutyProfile profile;
     private final Task task;
     private final InstantSource clock;
     private final Log log;
@@ -39,7 +39,7 @@ public final class DutyDriver {
     private Timed<AgentState.Instance> instance;
 
     /// @param profile has the task's duty and no other
-    public DutyDriver(AgentProfile profile, Task task, Agents agents, InstantSource clock, Log log) {
+    public DutyDriver(DutyProfile profile, Task task, Agents agents, InstantSource clock, Log log) {
         this.profile = profile;
         this.task = task;
         this.clock = clock;

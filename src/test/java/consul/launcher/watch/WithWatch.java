@@ -24,8 +24,8 @@ import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.ServerSearch;
-import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.health.DutyProfiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,7 +155,7 @@ abstract class WithWatch {
                 Map.of("AWS_METADATA_SERVICE_TIMEOUT", "30", "AWS_EC2_METADATA_SERVICE_ENDPOINT", agent.url()));
         LauncherFiles files = new LauncherFiles(directory);
         return new WatchedAgent(
-                AgentProfiles.of(role, duties, 3, agent.name, 0),
+                DutyProfiles.of(role, duties, 3, agent.name, 0),
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
                 new WatchedAgent.Controls(

@@ -34,7 +34,7 @@ import java.util.Optional;
 /// Builds the flags of `consul agent`: first the derived flags, from a table of rules, then the user's arguments.
 ///
 /// @param diagnostics gets the reasons for flags that are left out, and warnings about those that are passed
-public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host host, Diagnostics diagnostics) {
+public record AgentCommandBuilder(ConfiguredAgent agent, Identity identity, Host host, Diagnostics diagnostics) {
 
     /// All flags in the order of the command line.
     ///
@@ -55,7 +55,7 @@ public record AgentCommandBuilder(AgentDefinition agent, Identity identity, Host
     }
 
     /// Only the flags for [Host#foundServers].
-    public static List<Flag> joinFlags(AgentDefinition agent, Identity identity, Sourced<List<String>> foundServers) {
+    public static List<Flag> joinFlags(ConfiguredAgent agent, Identity identity, Sourced<List<String>> foundServers) {
         return new JoinFlags(agent, identity, "", foundServers, new Diagnostics()).byFoundServers();
     }
 

@@ -38,7 +38,7 @@ public record Discovery(
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
-            AgentDefinition agent, Optional<AgentSettings.Tag> launcherTag, Diagnostics diagnostics) {
+            ConfiguredAgent agent, Optional<AgentSettings.Tag> launcherTag, Diagnostics diagnostics) {
         if (!agent.isClusterMember()) {
             return NONE;
         }
@@ -90,7 +90,7 @@ public record Discovery(
                 guardsApi);
     }
 
-    private static boolean mayHaveOwnEndpoint(AgentDefinition agent) {
+    private static boolean mayHaveOwnEndpoint(ConfiguredAgent agent) {
         if (agent.explicit().has(ConsulOption.RETRY_JOIN_WAN)) {
             // Only that list's last entry is known.
             return true;

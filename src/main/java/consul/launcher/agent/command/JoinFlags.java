@@ -20,7 +20,7 @@ import java.util.Optional;
 /// @param advertised the agent's advertise address or a template for it; empty if Consul chooses the address
 /// @param foundServers the server addresses that the launcher looked up for Consul
 record JoinFlags(
-        AgentDefinition agent,
+        ConfiguredAgent agent,
         Identity identity,
         String advertised,
         Sourced<List<String>> foundServers,

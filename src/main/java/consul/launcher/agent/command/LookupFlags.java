@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives the settings that keep applications' requests working while servers or clients are lost, busy or idle.
-record LookupFlags(AgentDefinition agent, Host host, Diagnostics diagnostics) {
+record LookupFlags(ConfiguredAgent agent, Host host, Diagnostics diagnostics) {
 
     /// Consul's own limit for answers by DNS: ten years.
     private static final String ANY_AGE = "87600h";

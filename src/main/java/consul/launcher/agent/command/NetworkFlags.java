@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives `-advertise` and `-client`.
-record NetworkFlags(AgentDefinition agent, Identity identity, Host host, Diagnostics diagnostics) {
+record NetworkFlags(ConfiguredAgent agent, Identity identity, Host host, Diagnostics diagnostics) {
 
     /// The address that others know this agent by, or a template for it; empty if the launcher doesn't know it.
     String advertisedAddress() {

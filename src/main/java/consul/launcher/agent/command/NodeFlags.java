@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Derives `-node` and `-node-id`.
 ///
 /// @param keptName the node name in the agent's data directory, which takes precedence over the name from metadata
-record NodeFlags(AgentDefinition agent, Identity identity, Host host, Optional<Sourced<String>> keptName) {
+record NodeFlags(ConfiguredAgent agent, Identity identity, Host host, Optional<Sourced<String>> keptName) {
 
     List<Flag> name() {
         Optional<Sourced<String>> name = keptName.or(identity::nodeName);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives `-node-meta`.
-public record NodeMetaFlags(AgentDefinition agent, Identity identity, Diagnostics diagnostics) {
+public record NodeMetaFlags(ConfiguredAgent agent, Identity identity, Diagnostics diagnostics) {
 
     /// Consul refuses to start with more keys of node metadata.
     private static final int MOST_KEYS = 64;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Derives `-server`, `-ui`, `-bootstrap-expect`, `autopilot.min_quorum`, `raft_multiplier` and `leave_on_terminate`.
-record RoleFlags(AgentDefinition agent) {
+record RoleFlags(ConfiguredAgent agent) {
 
     List<Flag> server() {
         if (!agent.isServer()) {
@@ -46,7 +46,7 @@ record RoleFlags(AgentDefinition agent) {
     /// meanwhile.
     List<Flag> minQuorum() {
         int size = agent.clusterSize();
-        if (!agent.isServer() || size < AgentDefinition.SMALLEST_REDUNDANT_CLUSTER) {
+        if (!agent.isServer() || size < ConfiguredAgent.SMALLEST_REDUNDANT_CLUSTER) {
             return List.of();
         }
         Origin origin = Origin.byDefault("the expected number of servers");

@@ -22,7 +22,7 @@ import consul.launcher.host.process.RunningAgents;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
-import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.ForeignServers;
 import consul.launcher.watch.status.WriteResult;
@@ -108,8 +108,8 @@ public record AgentExam(
                 begunWrite.orElseGet(() -> new WriteExam(agent, report)).run(role);
         List<String> arguments = agents.size() == 1 ? agents.getFirst() : List.of();
         if (role == AgentRole.SERVER) {
-            var probe = new StallProbe(agent, dataDirectory(arguments));
-            new StallExam(probe, SteadyClock.start(), Thread::sleep, report).run();
+            var probe = new RaftLogStallProbe(agent, dataDirectory(arguments));
+            new RaftLogStallExam(probe, SteadyClock.start(), Thread::sleep, report).run();
         }
         servers.checkCount(clusterSize());
         if (write.isOutage()) {

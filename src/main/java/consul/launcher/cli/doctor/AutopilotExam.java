@@ -2,7 +2,7 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.watch.status.MinQuorum;
 
@@ -25,7 +25,7 @@ record AutopilotExam(ConsulClient agent, DoctorReport report) {
         String found = minQuorum.describe();
         if (minQuorum.isTooHigh()) {
             report.problem(TOPIC, found, remedy);
-        } else if (actual < wanted && size >= AgentDefinition.SMALLEST_REDUNDANT_CLUSTER) {
+        } else if (actual < wanted && size >= ConfiguredAgent.SMALLEST_REDUNDANT_CLUSTER) {
             report.warning(TOPIC, found + ", so a server that is cut off for seconds loses its vote", remedy);
         } else {
             report.ok(TOPIC, found);

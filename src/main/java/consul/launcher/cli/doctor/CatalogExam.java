@@ -7,7 +7,7 @@ import consul.launcher.common.time.Sleeper;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.catalog.CatalogMatch;
 import consul.launcher.watch.catalog.CatalogObservation;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -81,8 +81,8 @@ public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleep
     /// So without a supervising launcher, a server's flapping is missed if its check passes just now. A client's is
     /// missed if its check passes for longer than [CatalogMatch#STEADY].
     private boolean mayFlapUnnoticed(CatalogObservation seen) {
-        AgentSetup agent = setup.agent();
-        return agent.start() != AgentSetup.Start.SUPERVISED
+        ProtectionSetup agent = setup.agent();
+        return agent.start() != ProtectionSetup.Start.SUPERVISED
                 && agent.role() == AgentRole.CLIENT
                 && seen.hasFailedBefore();
     }

@@ -1,8 +1,8 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.common.log.Docs;
-import consul.launcher.start.context.AgentLocator;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.status.WriteProbe;
 
 /// Checks whether the running Consul waits for a stalled disk, without touching that disk.
@@ -11,7 +11,7 @@ public record DiskExam(LauncherContext context, DoctorReport report) {
     ///
     /// @return whether the disk has stalled
     public boolean run() {
-        boolean hasStalled = AgentLocator.waitsForDisk(context, WriteProbe.PATIENCE);
+        boolean hasStalled = TargetAgent.waitsForDisk(context, WriteProbe.PATIENCE);
         if (hasStalled) {
             report.problem(
                     "disk",

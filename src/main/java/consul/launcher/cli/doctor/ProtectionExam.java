@@ -3,10 +3,10 @@ package consul.launcher.cli.doctor;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.start.context.RunningSetup;
-import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionRules;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class ProtectionExam {
 
     /// Whether the protection would just be off, if no variable repeated the default mode `advise`.
     private boolean isOffByDefault(Protection protection) {
-        AgentSetup agent = setup.agent();
+        ProtectionSetup agent = setup.agent();
         Map<String, String> unset = new HashMap<>();
         for (var mode : List.of(Variables.CONSUL_QUORUM_RECOVERY, Variables.CONSUL_SNAPSHOT_RESTORE)) {
             if (agent.variables().environment().value(mode).equals(Optional.of(mode.defaultValue()))) {

@@ -1,6 +1,6 @@
 package consul.launcher.start.advice;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ConsulOption;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /// Warnings and notes about an agent that will be started. None of them stops the launch.
 ///
 /// @param user the user that Consul runs as
-public record AgentAdvice(AgentDefinition agent, Privileges user, Diagnostics diagnostics) {
+public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics diagnostics) {
 
     /// The effect of a file that Consul's user can't read.
     public static final String WONT_START = ", so Consul won't start";

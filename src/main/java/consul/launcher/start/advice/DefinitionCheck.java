@@ -1,6 +1,6 @@
 package consul.launcher.start.advice;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ConsulOption;
@@ -20,11 +20,11 @@ public final class DefinitionCheck {
     /// The arguments of the official image's `CMD`, which a task without a `command` gets.
     private static final List<String> IMAGE_DEFAULT = List.of("-dev", "-client", "0.0.0.0");
 
-    private final AgentDefinition agent;
+    private final ConfiguredAgent agent;
     private final ExplicitSettings explicit;
     private final Diagnostics diagnostics;
 
-    public DefinitionCheck(AgentDefinition agent, Diagnostics diagnostics) {
+    public DefinitionCheck(ConfiguredAgent agent, Diagnostics diagnostics) {
         this.agent = agent;
         this.explicit = agent.explicit();
         this.diagnostics = diagnostics;

@@ -1,6 +1,6 @@
 package consul.launcher.start.advice;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
@@ -13,7 +13,7 @@ import java.util.List;
 /// None of them stops the launch.
 public record FeatureCheck(Settings settings, Diagnostics diagnostics) {
 
-    public void run(AgentDefinition agent) {
+    public void run(ConfiguredAgent agent) {
         if (settings.container().mode() == ContainerSettings.Mode.EXEC || !agent.isClusterMember()) {
             return;
         }

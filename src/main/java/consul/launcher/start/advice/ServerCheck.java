@@ -1,6 +1,6 @@
 package consul.launcher.start.advice;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -17,12 +17,12 @@ final class ServerCheck {
 
     private static final String PICK_ONE = "set BOOTSTRAP_EXPECT to how many servers the cluster has, 3 or 5";
 
-    private final AgentDefinition agent;
+    private final ConfiguredAgent agent;
     private final AgentSettings variables;
     private final ExplicitSettings explicit;
     private final Diagnostics diagnostics;
 
-    ServerCheck(AgentDefinition agent, Diagnostics diagnostics) {
+    ServerCheck(ConfiguredAgent agent, Diagnostics diagnostics) {
         this.agent = agent;
         this.variables = agent.variables();
         this.explicit = agent.explicit();

@@ -1,6 +1,6 @@
 package consul.launcher.start.advice;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
@@ -13,7 +13,7 @@ import consul.launcher.common.variable.Problem;
 /// Reports invalid values for the features that run beside the agent. An invalid value is a fault if this agent is
 /// meant to have the feature. Otherwise it is only a warning, because servers and clients often share one environment
 /// file.
-record WrongValues(Settings settings, AgentDefinition agent, Diagnostics diagnostics) {
+record WrongValues(Settings settings, ConfiguredAgent agent, Diagnostics diagnostics) {
 
     void report(Problem problem) {
         if (isWanted(problem.variable().orElseThrow().part())) {

@@ -1,7 +1,7 @@
 package consul.launcher.start.context;
 
-import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -16,11 +16,11 @@ import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Variable;
 import consul.launcher.host.process.RunningAgents.Agent;
-import consul.launcher.watch.protection.AgentSetup;
-import consul.launcher.watch.protection.AgentSetup.Start;
 import consul.launcher.watch.protection.FaultFile;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.ProtectionRules;
+import consul.launcher.watch.protection.ProtectionSetup;
+import consul.launcher.watch.protection.ProtectionSetup.Start;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +32,11 @@ import java.util.stream.Stream;
 /// because the variables only show what the user asked for.
 ///
 /// @param observed the faults that its launcher has seen
-public record RunningSetup(AgentSetup agent, Observations observed) {
+public record RunningSetup(ProtectionSetup agent, Observations observed) {
 
     /// Empty if no process of an agent can be seen, or it isn't clear which one is meant.
     public static Optional<RunningSetup> find(LauncherContext context) {
-        return AgentLocator.process(context).map(process -> of(process, context.settings()));
+        return TargetAgent.process(context).map(process -> of(process, context.settings()));
     }
 
     /// The running agent's setup, or else that of a server with these variables. For commands that are meant for a
@@ -48,24 +48,25 @@ public record RunningSetup(AgentSetup agent, Observations observed) {
     /// The setup that an agent would have with these variables. For an agent that runs elsewhere, or doesn't run yet.
     public static RunningSetup assumed(Settings settings, AgentRole role) {
         Start start = Start.by(settings.container().mode());
-        var agent = new AgentSetup(settings, role, start, Optional.empty(), Discovery.NONE, false, Optional.empty());
+        var agent =
+                new ProtectionSetup(settings, role, start, Optional.empty(), Discovery.NONE, false, Optional.empty());
         return new RunningSetup(agent, Observations.NONE);
     }
 
     private static RunningSetup of(Agent process, Settings variables) {
-        List<String> arguments = AgentLocator.definingArguments(process);
+        List<String> arguments = TargetAgent.definingArguments(process);
         ExplicitSettings configuration = ExplicitSettings.of(arguments);
         // Use no variables here: the process's arguments already contain everything that was derived from them.
-        var definition = new AgentDefinition(new AgentSettings(new Environment(Map.of())), configuration);
-        Discovery discovery = Discovery.of(definition, variables.agent().tag(), new Diagnostics());
+        var configured = new ConfiguredAgent(new AgentSettings(new Environment(Map.of())), configuration);
+        Discovery discovery = Discovery.of(configured, variables.agent().tag(), new Diagnostics());
         Path data = ExplicitSettings.dataDirectory(arguments)
                 .orElse(variables.container().dataDirectory().value());
 
         Start start = startOf(process, variables);
-        AgentRole role = definition.role().orElse(AgentRole.CLIENT);
+        AgentRole role = configured.role().orElse(AgentRole.CLIENT);
         Observations observed =
                 start == Start.SUPERVISED ? new FaultFile(new DataFiles(data)).read() : Observations.NONE;
-        AgentSetup agent = AgentSetup.of(variables, start, configuration, role, discovery, data)
+        ProtectionSetup agent = ProtectionSetup.of(variables, start, configuration, role, discovery, data)
                 .withOperatorObstacle(observed.faultOf(Prerequisite.ROOM_FOR_OPERATOR));
         return new RunningSetup(agent, observed);
     }

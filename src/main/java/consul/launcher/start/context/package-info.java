@@ -1,5 +1,5 @@
 /// What every command of the launcher needs. [LauncherContext] has the settings, the streams and the clock.
-/// [AgentLocator] finds the running agent and its data directory, and [LaunchException] ends a command with an exit
+/// [TargetAgent] finds the running agent and its data directory, and [LaunchException] ends a command with an exit
 /// code.
 @NullMarked
 package consul.launcher.start.context;

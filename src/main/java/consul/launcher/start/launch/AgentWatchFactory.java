@@ -47,8 +47,8 @@ import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.dispatch.ThrashingGuard;
 import consul.launcher.watch.formation.FormationPoll;
 import consul.launcher.watch.formation.FormationProbe;
-import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.health.DutyProfile;
 import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.protection.FaultFile;
 import consul.launcher.watch.protection.OwnInstance;
@@ -113,7 +113,7 @@ final class AgentWatchFactory {
         Optional<ProtectionTracker> protections = protections(files, identity);
         Consumer<Observation> observations = seen -> protections.ifPresent(tracker -> tracker.add(seen));
         OperatorCommand operator = operatorCommand(location, identity, clock);
-        AgentProfile profile = profile(identity);
+        DutyProfile profile = profile(identity);
         OperatorRoom room = room(profile, client);
         var controls = new WatchedAgent.Controls(
                 pause,
@@ -140,7 +140,7 @@ final class AgentWatchFactory {
     }
 
     private Optional<DiskWatch> diskWatch(
-            AgentControl control, ConsulClient client, AgentProfile profile, Identity identity, SteadyClock clock) {
+            AgentControl control, ConsulClient client, DutyProfile profile, Identity identity, SteadyClock clock) {
         if (!profile.isServer()) {
             return Optional.empty();
         }
@@ -151,7 +151,7 @@ final class AgentWatchFactory {
         return Optional.of(new DiskWatch(server, timeout, context.proc(), clock, log));
     }
 
-    private OperatorRoom room(AgentProfile profile, ConsulClient client) {
+    private OperatorRoom room(DutyProfile profile, ConsulClient client) {
         return switch (plan.membership().memory()) {
             case ENOUGH -> OperatorRoom.ENOUGH;
             case SMALL -> OperatorRoom.small(ThrashingGuard.of(context.proc(), client));
@@ -159,8 +159,8 @@ final class AgentWatchFactory {
         };
     }
 
-    private AgentProfile profile(Identity identity) {
-        AgentProfile profile = AgentProfile.of(
+    private DutyProfile profile(Identity identity) {
+        DutyProfile profile = DutyProfile.of(
                 role, settings, plan.discovery(), identity.instanceId().orElse(""));
         if (plan.hasRoomForOperator()) {
             return profile;
@@ -214,7 +214,7 @@ final class AgentWatchFactory {
         return new CatalogPoll(probe::observe, faults::add, clock.instant(), log);
     }
 
-    private FormationPoll formationPoll(ConsulClient client, AgentProfile profile, SteadyClock clock) {
+    private FormationPoll formationPoll(ConsulClient client, DutyProfile profile, SteadyClock clock) {
         Optional<Integer> size = Optional.of(profile.expectedServers());
         var probe = new FormationProbe(client, FormationProbe.View.SINCE_START, size, settings.environment());
         return new FormationPoll(() -> Deadline.inBackground(probe::take), clock.instant(), log);

@@ -1,8 +1,8 @@
 package consul.launcher.start.launch;
 
 import consul.launcher.agent.command.AgentCommandBuilder;
-import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.agent.data.StoredNode;
@@ -100,7 +100,7 @@ final class JoinRenewal {
     }
 
     private List<Flag> flags(PassedServers servers) {
-        var agent = new AgentDefinition(context.settings().agent(), ExplicitSettings.of(plan.agentArguments()));
+        var agent = new ConfiguredAgent(context.settings().agent(), ExplicitSettings.of(plan.agentArguments()));
         return AgentCommandBuilder.joinFlags(agent, plan.membership().identity(), servers.addresses());
     }
 

@@ -1,6 +1,6 @@
 package consul.launcher.start.launch;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.Settings;
@@ -33,7 +33,7 @@ record SecretRenewal(LaunchPlan plan, LauncherContext context) {
         var explicit = ExplicitSettings.read(plan.agentArguments(), List.of(), directory, Optional.empty());
         var diagnostics = new Diagnostics();
         GeneratedConfig config =
-                new SecretsPlanner(context, new AgentDefinition(settings.agent(), explicit), diagnostics).plan();
+                new SecretsPlanner(context, new ConfiguredAgent(settings.agent(), explicit), diagnostics).plan();
         for (Problem problem : diagnostics.problems()) {
             context.log().warn("Consul keeps the old secret: " + problem.line());
         }

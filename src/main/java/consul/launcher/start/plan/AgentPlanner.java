@@ -1,7 +1,7 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.AgentCommandBuilder;
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
@@ -27,7 +27,7 @@ import consul.launcher.start.advice.DefinitionCheck;
 import consul.launcher.start.advice.FeatureCheck;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LauncherContext;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.protection.SafeguardRules;
 import consul.launcher.watch.protection.Safeguards;
 import java.nio.file.Files;
@@ -70,10 +70,10 @@ final class AgentPlanner {
     LaunchPlanResult plan(Optional<PassedServers> knownServers) {
         // What the user asks for.
         List<Flag> addressFlags = addressFlags();
-        AgentDefinition given = readDefinition(addressFlags);
+        ConfiguredAgent given = readDefinition(addressFlags);
         new DefinitionCheck(given, diagnostics).run();
         GeneratedConfig generated = new SecretsPlanner(context, given, diagnostics).plan();
-        var agent = new AgentDefinition(given.variables(), given.explicit().withGenerated(generated));
+        var agent = new ConfiguredAgent(given.variables(), given.explicit().withGenerated(generated));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         Settings cluster = settings.with(discovery.implied());
         if (!agent.wanted().isEmpty()) {
@@ -114,10 +114,11 @@ final class AgentPlanner {
         advice.give(context, cluster, data, generated.secrets());
         advice.giveOnDerivedFlags(settings);
         advice.giveOnStandby(settings, /* leavesByDefault= */ false);
-        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, context.proc(), diagnostics)
+        Optional<ProtectionSetup> protectionSetup = new ProtectionPlanner(
+                        agent, settings, discovery, context.proc(), diagnostics)
                 .plan(data, generated.secrets(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
-        Safeguards safeguards = agentSetup
+        Safeguards safeguards = protectionSetup
                 .map(it -> new SafeguardRules(agent, it, identity, Flag.wordsOf(flags), /* derivesFlags= */ true))
                 .map(SafeguardRules::decide)
                 .orElse(Safeguards.NONE);
@@ -134,7 +135,7 @@ final class AgentPlanner {
                 execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
-                identity, Optional.of(servers), agentSetup, safeguards, room.memory(), refusal);
+                identity, Optional.of(servers), protectionSetup, safeguards, room.memory(), refusal);
         return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }
 
@@ -149,14 +150,14 @@ final class AgentPlanner {
     }
 
     /// Reads the configuration as it will be after the set-up.
-    private AgentDefinition readDefinition(List<Flag> addressFlags) {
+    private ConfiguredAgent readDefinition(List<Flag> addressFlags) {
         Path directory = settings.container().configDirectory().value();
         Optional<String> localJson = new OwnConfiguration(command, settings).localJson();
-        return new AgentDefinition(
+        return new ConfiguredAgent(
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }
 
-    private Host.Network network(AgentDefinition agent, Identity instance, IdentityRule rule) {
+    private Host.Network network(ConfiguredAgent agent, Identity instance, IdentityRule rule) {
         if (instance.hasMetadata()
                 || !NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"))) {
             return Host.Network.ORDINARY;

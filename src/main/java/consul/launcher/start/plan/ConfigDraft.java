@@ -2,7 +2,7 @@ package consul.launcher.start.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Reading;
@@ -12,7 +12,7 @@ import consul.launcher.host.container.GeneratedConfig;
 import java.util.Optional;
 
 /// The generated configuration while it is being planned. A key that the user sets is never added.
-record ConfigDraft(Environment environment, AgentDefinition agent, GeneratedConfig config, Diagnostics diagnostics) {
+record ConfigDraft(Environment environment, ConfiguredAgent agent, GeneratedConfig config, Diagnostics diagnostics) {
 
     void set(String key, boolean value) {
         set(key, BooleanNode.valueOf(value));

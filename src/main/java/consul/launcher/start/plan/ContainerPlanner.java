@@ -1,7 +1,7 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ConfigurationText;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -40,7 +40,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
     }
 
     SetupPlanner.Plan setupForAgent(
-            AgentDefinition agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
+            ConfiguredAgent agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
         SetupPlanner planner = planner(user, localConfigForAgent());
         if (agent.role().isEmpty()) {
             return SetupPlanner.Plan.NOTHING;

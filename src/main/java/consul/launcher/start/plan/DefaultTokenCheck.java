@@ -4,7 +4,7 @@ import static consul.launcher.common.settings.Variables.CONSUL_ACL_DEFAULT_KV_RE
 import static consul.launcher.common.settings.Variables.CONSUL_ACL_DEFAULT_ON_SERVERS;
 import static java.util.stream.Collectors.joining;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.common.settings.KeyPrefixParser;
 import consul.launcher.common.settings.SecuritySettings;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /// Checks the variables that say what the default token may do, and on which agents. An invalid value stops the launch
 /// of a server that uses it: if the launcher guessed, applications would silently lose or gain rights.
-record DefaultTokenCheck(SecuritySettings security, AgentDefinition agent, Diagnostics diagnostics) {
+record DefaultTokenCheck(SecuritySettings security, ConfiguredAgent agent, Diagnostics diagnostics) {
 
     /// A word that doesn't end with a slash, before a `#` that no space follows.
     private static final Pattern BEFORE_HASH = Pattern.compile("(?<![^,;\\s])([^,;\\s]++)(?<!/)\\h++#\\S");

@@ -1,6 +1,6 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.NodeMetaFlags;
@@ -23,7 +23,7 @@ import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.advice.FeatureCheck;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LauncherContext;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.protection.SafeguardRules;
 import consul.launcher.watch.protection.Safeguards;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class GivenCommandPlanner {
     /// supervised server with a tag: those that recovery and restore depend on.
     LaunchPlanResult planAgent(IdentityLookup metadata) {
         AgentSettings noVariables = new AgentSettings(new Environment(Map.of()));
-        var agent = new AgentDefinition(noVariables, ExplicitSettings.of(command.flags()));
+        var agent = new ConfiguredAgent(noVariables, ExplicitSettings.of(command.flags()));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         if (agent.isClusterMember()) {
             warnOfUnusedVariables();
@@ -81,17 +81,18 @@ final class GivenCommandPlanner {
         Identity identity = identity(newServer, new IdentityPlanner(cluster, agent, rule, problems));
         List<Flag> flags = new ArrayList<>(new NodeMetaFlags(agent, identity, diagnostics).all());
         MemoryPlanner.Room room = new MemoryPlanner(agent, cluster, discovery, diagnostics).plan(context.proc());
-        Optional<AgentSetup> agentSetup = new ProtectionPlanner(agent, settings, discovery, context.proc(), diagnostics)
+        Optional<ProtectionSetup> protectionSetup = new ProtectionPlanner(
+                        agent, settings, discovery, context.proc(), diagnostics)
                 .plan(data, List.of(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
-        Safeguards safeguards = agentSetup
+        Safeguards safeguards = protectionSetup
                 .map(it -> new SafeguardRules(agent, it, identity, command.flags(), /* derivesFlags= */ false))
                 .map(SafeguardRules::decide)
                 .orElse(Safeguards.NONE);
         flags.addAll(newServer.deferralOfBootstrap(safeguards));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
-                identity, /* servers= */ Optional.empty(), agentSetup, safeguards, room.memory(), refusal);
+                identity, /* servers= */ Optional.empty(), protectionSetup, safeguards, room.memory(), refusal);
         LaunchPlan.Invocation invocation = invocation(settings.container().mode(), flags, user, setup);
         return new LaunchPlan(agent.role(), data, discovery, invocation, membership, diagnostics);
     }

@@ -1,6 +1,6 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Part;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /// Finds the identity for an agent's launch by the [IdentityRule], and tells the user what came of it.
 ///
 /// @param settings including the tag that the agent's own configuration implies
-record IdentityPlanner(Settings settings, AgentDefinition agent, IdentityRule rule, LaunchProblems problems) {
+record IdentityPlanner(Settings settings, ConfiguredAgent agent, IdentityRule rule, LaunchProblems problems) {
 
     /// The identity is unknown if the service doesn't answer, or if its settings are wrong.
     Identity find() {

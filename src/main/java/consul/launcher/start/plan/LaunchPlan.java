@@ -15,10 +15,10 @@ import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.process.ExecCommand;
-import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
 import consul.launcher.watch.protection.ProtectionRules;
+import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.protection.Safeguards;
@@ -73,7 +73,7 @@ public record LaunchPlan(
     public record Membership(
             Identity identity,
             Optional<PassedServers> servers,
-            Optional<AgentSetup> setup,
+            Optional<ProtectionSetup> setup,
             Safeguards safeguards,
             Memory memory,
             Optional<String> refusalToRejoin) {}
@@ -129,7 +129,7 @@ public record LaunchPlan(
                 .orElse(Observations.NONE);
         return membership
                 .setup()
-                .flatMap(AgentSetup::operatorObstacle)
+                .flatMap(ProtectionSetup::operatorObstacle)
                 .map(obstacle -> observed.with(Prerequisite.ROOM_FOR_OPERATOR.fails(obstacle)))
                 .orElse(observed);
     }
@@ -154,7 +154,7 @@ public record LaunchPlan(
 
     /// Whether an operator may at least run beside Consul for one search.
     public boolean hasRoomForSearch() {
-        return membership.setup().flatMap(AgentSetup::operatorObstacle).isEmpty();
+        return membership.setup().flatMap(ProtectionSetup::operatorObstacle).isEmpty();
     }
 
     /// Whether it is an agent whose data outlives it.

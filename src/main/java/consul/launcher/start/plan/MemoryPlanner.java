@@ -1,6 +1,6 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.common.log.Docs;
@@ -15,7 +15,7 @@ import consul.launcher.host.container.CgroupMemory;
 import consul.launcher.host.container.CgroupMemory.Limit;
 import consul.launcher.host.metadata.TaskMemory;
 import consul.launcher.start.plan.LaunchPlan.Memory;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.DutyProfile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 /// it again and again, so that Consul takes seconds for an answer.
 ///
 /// @param settings including the tag that the agent's own configuration implies
-record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discovery, Diagnostics diagnostics) {
+record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discovery, Diagnostics diagnostics) {
 
     /// The least limit for Consul, the launcher and the operator, by `bin/bench limits`.
     private static final int WITH_OPERATOR_MIB = 192;
@@ -69,7 +69,7 @@ record MemoryPlanner(AgentDefinition agent, Settings settings, Discovery discove
     }
 
     private Room decide(Limit limit) {
-        Set<Duty> duties = AgentProfile.of(agent.role().orElseThrow(), settings, discovery, "")
+        Set<Duty> duties = DutyProfile.of(agent.role().orElseThrow(), settings, discovery, "")
                 .duties();
         if (duties.isEmpty()) {
             if (limit.mebibytes() < WITH_LAUNCHER_MIB) {

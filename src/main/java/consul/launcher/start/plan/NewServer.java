@@ -1,7 +1,7 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.agent.data.LauncherFiles;
@@ -26,7 +26,7 @@ import java.util.Optional;
 /// The additions to the launch plan of a supervised server that starts without raft data.
 ///
 /// @param settings including the tag that the agent's own configuration implies
-record NewServer(AgentDefinition agent, Settings settings, Path data) {
+record NewServer(ConfiguredAgent agent, Settings settings, Path data) {
 
     /// Adds node metadata that shows the other servers since when this server's raft directory has been empty. A lost
     /// cluster is restored only if all servers have this metadata.

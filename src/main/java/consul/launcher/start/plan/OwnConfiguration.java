@@ -1,7 +1,7 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
@@ -37,7 +37,7 @@ public record OwnConfiguration(ContainerCommand command, Settings settings) {
     private String describeAgent() {
         String localJson = settings.container().localConfig().orElse("");
         var explicit = ExplicitSettings.read(command.flags(), List.of(), directory(), Optional.of(localJson));
-        Optional<AgentRole> role = new AgentDefinition(settings.agent(), explicit).role();
+        Optional<AgentRole> role = new ConfiguredAgent(settings.agent(), explicit).role();
         String node = explicit.value("-node").map(name -> " -node=" + name).orElse("");
         return role.orElse(AgentRole.CLIENT).name().toLowerCase(Locale.ROOT) + node;
     }

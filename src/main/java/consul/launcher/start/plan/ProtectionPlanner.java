@@ -2,7 +2,7 @@ package consul.launcher.start.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -12,8 +12,8 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.host.container.Mounts;
 import consul.launcher.host.metadata.Identity;
-import consul.launcher.watch.protection.AgentSetup;
 import consul.launcher.watch.protection.OwnInstance;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +23,12 @@ import java.util.Optional;
 /// Gathers what the protections of a planned agent depend on. Warns of a server whose data ends with its container, and
 /// of lifecycle hooks on a client.
 record ProtectionPlanner(
-        AgentDefinition agent, Settings settings, Discovery discovery, Path proc, Diagnostics diagnostics) {
+        ConfiguredAgent agent, Settings settings, Discovery discovery, Path proc, Diagnostics diagnostics) {
 
     /// Empty for an agent that is neither server nor client.
     ///
     /// @param secrets the secrets that the launcher passes to Consul
-    Optional<AgentSetup> plan(Path data, List<Secret> secrets, Identity identity) {
+    Optional<ProtectionSetup> plan(Path data, List<Secret> secrets, Identity identity) {
         if (!agent.isClusterMember()) {
             return Optional.empty();
         }
@@ -42,9 +42,9 @@ record ProtectionPlanner(
         Map<String, JsonNode> masked = new HashMap<>();
         secrets.forEach(secret -> masked.put(secret.key(), TextNode.valueOf("***")));
         ExplicitSettings configuration = agent.explicit().withGenerated(masked);
-        var start = AgentSetup.Start.by(settings.container().mode());
+        var start = ProtectionSetup.Start.by(settings.container().mode());
         return Optional.of(
-                AgentSetup.of(settings, start, configuration, agent.role().orElseThrow(), discovery, data));
+                ProtectionSetup.of(settings, start, configuration, agent.role().orElseThrow(), discovery, data));
     }
 
     private void warnOfLostData(Path data, boolean isFargate) {

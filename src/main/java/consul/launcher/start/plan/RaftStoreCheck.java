@@ -1,6 +1,6 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.data.RaftStores;
 import consul.launcher.common.log.Docs;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Keeps a server from starting if it would ignore its raft log in `raft/wal`. A Consul that doesn't use that directory
 /// creates `raft/raft.db` beside it, and from then on every version reads that file instead.
-record RaftStoreCheck(AgentDefinition agent, CommandRunner runner, LaunchProblems problems) {
+record RaftStoreCheck(ConfiguredAgent agent, CommandRunner runner, LaunchProblems problems) {
 
     private static final String BACKEND = "raft_logstore.backend";
 

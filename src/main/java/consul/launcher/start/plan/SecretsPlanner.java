@@ -1,6 +1,6 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
@@ -20,7 +20,7 @@ import java.util.Set;
 
 /// Turns the variables for secrets, ACLs and TLS into Consul's configuration. The user's configuration overrides each
 /// key. A secret with a problem is left out.
-public record SecretsPlanner(LauncherContext context, AgentDefinition agent, Diagnostics diagnostics) {
+public record SecretsPlanner(LauncherContext context, ConfiguredAgent agent, Diagnostics diagnostics) {
 
     public GeneratedConfig plan() {
         GeneratedConfig config = generate();

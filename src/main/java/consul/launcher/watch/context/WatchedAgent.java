@@ -12,8 +12,8 @@ import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.formation.FormationPoll;
-import consul.launcher.watch.health.AgentProfile;
 import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.health.DutyProfile;
 import consul.launcher.watch.health.HealthFile;
 import consul.launcher.watch.status.StatusLine;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /// A supervised agent, with everything that is needed to watch it and to stop it.
 public record WatchedAgent(
-        AgentProfile profile,
+        DutyProfile profile,
         ConsulClient client,
         LauncherFiles files,
         Controls controls,

@@ -45,13 +45,13 @@ public final class DiskWatch {
             AgentControl consul, ConsulClient api, ExpectedNode node, Optional<TerminationNotices> notices) {}
 
     private final AgentControl consul;
-    private final StalledServerProbe probe;
+    private final DiskStallProbe probe;
     private final DiskStallPolicy policy;
     private final Path proc;
     private final BlockDevice device;
     private final InstantSource clock;
     private final Log log;
-    private final StallTimer timer = new StallTimer();
+    private final DiskStallTimer timer = new DiskStallTimer();
     private final Executor logging = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("disk-log").factory());
 
@@ -68,7 +68,7 @@ public final class DiskWatch {
     /// @param timeout `CONSUL_DISK_STALL_TIMEOUT`
     public DiskWatch(Server server, Optional<Duration> timeout, Path proc, InstantSource clock, Log log) {
         this.consul = server.consul();
-        this.probe = new StalledServerProbe(server.api(), server.node(), server.notices());
+        this.probe = new DiskStallProbe(server.api(), server.node(), server.notices());
         this.policy = new DiskStallPolicy(timeout);
         this.proc = proc;
         this.device = BlockDevice.of(server.node().dataDirectory(), proc);
@@ -117,7 +117,7 @@ public final class DiskWatch {
     /// on the disk that stalls.
     private void rehearse() {
         hasRehearsed = true;
-        var trial = new StallTimer();
+        var trial = new DiskStallTimer();
         for (int sample = 0; sample < 2; sample++) {
             var _ = trial.sample(Set.of(new DiskWait(proc, "")), /* written= */ 0, clock.instant());
         }
@@ -135,7 +135,7 @@ public final class DiskWatch {
             probe.readNodeIdOnce();
         }
         // The check of writes begins early, so that it ends with the timeout.
-        Duration afterCheck = stall.plus(StalledServerProbe.PATIENCE);
+        Duration afterCheck = stall.plus(DiskStallProbe.PATIENCE);
         if (afterCheck.compareTo(DiskStallPolicy.SHORTEST_STALL) < 0
                 || clock.instant().isBefore(nextJudgement)) {
             return;

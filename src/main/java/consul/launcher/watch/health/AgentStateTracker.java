@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Builds the [AgentState] from the polls of the local agent. Asks the agent only for what a configured duty needs.
 public final class AgentStateTracker {
 
-    private final AgentProfile profile;
+    private final DutyProfile profile;
     private final Agents agents;
     private final LauncherFiles files;
     private final InstantSource clock;
@@ -26,7 +26,7 @@ public final class AgentStateTracker {
     /// This server's raft address; empty until it is needed and known.
     private String ownAddress = "";
 
-    public AgentStateTracker(AgentProfile profile, Agents agents, LauncherFiles files, InstantSource clock, Log log) {
+    public AgentStateTracker(DutyProfile profile, Agents agents, LauncherFiles files, InstantSource clock, Log log) {
         this.profile = profile;
         this.agents = agents;
         this.files = files;

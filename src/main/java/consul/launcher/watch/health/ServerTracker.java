@@ -28,7 +28,7 @@ final class ServerTracker {
     /// The catalog shows what gossip can miss: a server that has moved to another instance and kept its address.
     private static final Duration CATALOG_INTERVAL = Duration.ofMinutes(5);
 
-    private final AgentProfile profile;
+    private final DutyProfile profile;
     private final Agents agents;
     private final InstantSource clock;
     private final Log log;
@@ -40,7 +40,7 @@ final class ServerTracker {
     private Instant nextList = Instant.MIN;
     private Instant nextCatalogRead = Instant.MIN;
 
-    ServerTracker(AgentProfile profile, Agents agents, InstantSource clock, Log log) {
+    ServerTracker(DutyProfile profile, Agents agents, InstantSource clock, Log log) {
         this.profile = profile;
         this.agents = agents;
         this.clock = clock;

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// Decides from the [AgentState] which of the operator's duties are needed. Pure. While none is needed, no operator
 /// runs.
-public record WakeRule(AgentProfile agent, AgentState agentState) {
+public record WakeRule(DutyProfile agent, AgentState agentState) {
 
     /// Consul's own first search has succeeded or failed by then.
     private static final Duration FIRST_JOIN_DELAY = Duration.ofSeconds(2);

@@ -27,7 +27,7 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Variable;
-import consul.launcher.watch.protection.AgentSetup.Start;
+import consul.launcher.watch.protection.ProtectionSetup.Start;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,17 +44,17 @@ public final class ProtectionRules {
     static final String IN_EXEC_MODE = "with CONSUL_LAUNCHER_MODE=exec no launcher keeps running to do it";
     public static final ProtectionState SERVERS_ONLY = off("it is for servers");
 
-    private final AgentSetup agent;
+    private final ProtectionSetup agent;
     private final Settings settings;
     private final Observations observed;
 
-    private ProtectionRules(AgentSetup agent, Observations observed) {
+    private ProtectionRules(ProtectionSetup agent, Observations observed) {
         this.agent = agent;
         this.settings = agent.settings();
         this.observed = observed;
     }
 
-    public static Protections decide(AgentSetup agent, Observations observed) {
+    public static Protections decide(ProtectionSetup agent, Observations observed) {
         var rules = new ProtectionRules(agent, observed);
         Map<Protection, ProtectionState> states = new EnumMap<>(Protection.class);
         for (Protection protection : Protection.values()) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 /// `status` and `doctor`. Thread-safe.
 public final class ProtectionTracker {
 
-    private final AgentSetup agent;
+    private final ProtectionSetup agent;
     private final FaultFile file;
     private final Log log;
 
@@ -18,7 +18,7 @@ public final class ProtectionTracker {
     private boolean isSaved;
 
     /// @param atStart the observations with which the protections were logged at the start
-    public ProtectionTracker(AgentSetup agent, Observations atStart, FaultFile file, Log log) {
+    public ProtectionTracker(ProtectionSetup agent, Observations atStart, FaultFile file, Log log) {
         this.agent = agent;
         this.observed = atStart;
         this.file = file;

@@ -4,7 +4,7 @@ import static consul.launcher.watch.protection.ProtectionState.notWorking;
 import static consul.launcher.watch.protection.ProtectionState.off;
 import static consul.launcher.watch.protection.ProtectionState.on;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.LeaveMode;
@@ -23,7 +23,7 @@ import java.util.Optional;
 /// @param arguments what follows `agent` on Consul's command line
 /// @param derivesFlags false for the command `consul agent`
 public record SafeguardRules(
-        AgentDefinition agent, AgentSetup setup, Identity identity, List<String> arguments, boolean derivesFlags) {
+        ConfiguredAgent agent, ProtectionSetup setup, Identity identity, List<String> arguments, boolean derivesFlags) {
 
     public Safeguards decide() {
         Map<Safeguard, ProtectionState> states = new EnumMap<>(Safeguard.class);
@@ -49,7 +49,7 @@ public record SafeguardRules(
     }
 
     private ProtectionState stateOf(Safeguard safeguard) {
-        if (setup.start() != AgentSetup.Start.SUPERVISED) {
+        if (setup.start() != ProtectionSetup.Start.SUPERVISED) {
             return off(ProtectionRules.IN_EXEC_MODE);
         }
         Optional<String> obstacle = obstacleTo(safeguard);

@@ -13,13 +13,13 @@ import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.SecuritySettings.TlsVerify;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.watch.protection.AgentSetup.Start;
+import consul.launcher.watch.protection.ProtectionSetup.Start;
 import java.util.List;
 import java.util.Optional;
 
 /// The part of the [ProtectionRules] for the protections that Consul itself provides: the gossip key, ACLs and TLS.
 /// They are judged by Consul's configuration, whether the user or the launcher wrote it.
-record SecurityRules(AgentSetup agent, Observations observed) {
+record SecurityRules(ProtectionSetup agent, Observations observed) {
 
     ProtectionState gossipKey() {
         if (!agent.hasKeyring() && !isSet("encrypt")) {

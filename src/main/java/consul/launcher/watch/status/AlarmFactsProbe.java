@@ -12,7 +12,7 @@ import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.protocol.Prerequisite.Observation;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 ///
 /// @param clock the system clock, because its times are compared with those of other machines
 public record AlarmFactsProbe(
-        AgentSetup setup, ConsulClient agent, VoterProgress progress, LauncherFiles files, InstantSource clock) {
+        ProtectionSetup setup, ConsulClient agent, VoterProgress progress, LauncherFiles files, InstantSource clock) {
 
     /// The facts of a status line. A cluster that takes no write counts as one without a leader.
     public AlarmFacts read(WriteProbe writes) {

@@ -12,7 +12,7 @@ import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.AgentProfile;
+import consul.launcher.watch.health.DutyProfile;
 import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class LeaveProcedure {
         this.removals = log.withoutRepetitions();
     }
 
-    public boolean appliesTo(AgentProfile agent) {
+    public boolean appliesTo(DutyProfile agent) {
         return agent.isServer() && mode != LeaveMode.NEVER;
     }
 

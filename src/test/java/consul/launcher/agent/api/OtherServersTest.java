@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.command.AgentDefinition;
+import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.Draft;
@@ -77,7 +77,7 @@ final class OtherServersTest {
     @Test
     void asksAtTheHttpsPortOfItsOwnServer() throws Exception {
         variables.put("CONSUL_SERVER_ACCESS", "strict");
-        AgentDefinition server = Draft.of("agent -server -https-port=8443").definition();
+        ConfiguredAgent server = Draft.of("agent -server -https-port=8443").definition();
         variables.putAll(
                 Discovery.of(server, Optional.empty(), new Diagnostics()).implied());
         startHttps(authority, 8443);

@@ -260,7 +260,7 @@ class AgentCommandBuilderTest {
     @Test
     void passesNothingThatIsNotKnown() {
         Draft draft = Draft.of("TAG_KEY=a TAG_VALUE=b agent");
-        AgentDefinition definition = draft.definition();
+        ConfiguredAgent definition = draft.definition();
 
         assertEquals(
                 List.of(

@@ -67,14 +67,14 @@ public final class Draft {
         return this;
     }
 
-    public AgentDefinition definition() {
+    public ConfiguredAgent definition() {
         diagnostics = new Diagnostics();
         Environment environment = new Environment(variables);
         List<Flag> addressFlags = Stream.of("CONSUL_BIND", "CONSUL_CLIENT")
                 .filter(variables::containsKey)
                 .map(name -> new Flag(WordSplitter.split(variables.getOrDefault(name, "")), Origin.variable(name)))
                 .toList();
-        AgentDefinition agent = new AgentDefinition(
+        ConfiguredAgent agent = new ConfiguredAgent(
                 new AgentSettings(environment),
                 ExplicitSettings.read(arguments, addressFlags, directory, environment.get("CONSUL_LOCAL_CONFIG")));
         new DefinitionCheck(agent, diagnostics).run();
@@ -93,7 +93,7 @@ public final class Draft {
         return complete(definition(), identity(variables.getOrDefault("network", "UNKNOWN")));
     }
 
-    List<Flag> complete(AgentDefinition definition, Identity identity) {
+    List<Flag> complete(ConfiguredAgent definition, Identity identity) {
         List<Flag> directories = List.of(
                 Flag.of(Origin.byDefault("CONSUL_DATA_DIR"), "-data-dir=D"),
                 Flag.of(Origin.byDefault("CONSUL_CONFIG_DIR"), "-config-dir=C"));

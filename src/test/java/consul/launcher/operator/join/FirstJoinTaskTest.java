@@ -16,8 +16,8 @@ import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
-import consul.launcher.watch.health.AgentProfile;
-import consul.launcher.watch.health.AgentProfiles;
+import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.health.DutyProfiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class FirstJoinTaskTest {
         ClusterObserver observer =
                 new ClusterObserver(client.name, new ConsulAgents(agent, _ -> agent), ec2, () -> now);
         FirstJoinTask task = new FirstJoinTask(new ServerJoiner(observer, agent, _ -> agent), () -> chance);
-        AgentProfile profile = AgentProfiles.of(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
+        DutyProfile profile = DutyProfiles.of(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
         DutyDriver driver = new DutyDriver(profile, task, observer.agents(), () -> now, new RecordedLog().log());
         for (int second = 0; second < 150; second++) {
             driver.poll("");

@@ -23,8 +23,8 @@ import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TaggedInstances;
-import consul.launcher.watch.health.AgentProfile;
-import consul.launcher.watch.health.AgentProfiles;
+import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.health.DutyProfiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,7 +60,7 @@ final class RejoinTaskTest {
     private DutyDriver rejoin(AgentRole role, int servers) {
 
         own.members = List.of(own.as(Member.Status.ALIVE), member("i-00000001", "10.0.0.1", Member.Status.ALIVE, true));
-        AgentProfile profile = AgentProfiles.of(role, Set.of(Duty.REJOIN), servers, own.name, 1);
+        DutyProfile profile = DutyProfiles.of(role, Set.of(Duty.REJOIN), servers, own.name, 1);
         return new DutyDriver(profile, task(1), new ConsulAgents(agent, this::open), () -> now, log.log());
     }
 

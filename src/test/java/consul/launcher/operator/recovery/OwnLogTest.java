@@ -10,10 +10,10 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.watch.health.AgentCondition;
-import consul.launcher.watch.health.AgentProfile;
-import consul.launcher.watch.health.AgentProfiles;
 import consul.launcher.watch.health.AgentState;
 import consul.launcher.watch.health.AgentStateTracker;
+import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.health.DutyProfiles;
 import consul.launcher.watch.health.ServerStartRule;
 import consul.launcher.watch.health.Timed;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /// How the launcher learns until when its server's log is complete.
 final class OwnLogTest {
 
-    static final AgentProfile SERVER = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instance("a"), 0);
+    static final DutyProfile SERVER = DutyProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instance("a"), 0);
 
     private final Outage it = new Outage();
     private final AgentStateTracker tracker = new AgentStateTracker(SERVER, it, it.files, it, it.log);

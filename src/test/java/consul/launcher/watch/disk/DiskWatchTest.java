@@ -238,7 +238,7 @@ final class DiskWatchTest {
 
     private void holdConsistentRead(String path) {
         if (path.endsWith("?consistent")) {
-            now = now.plus(StalledServerProbe.PATIENCE);
+            now = now.plus(DiskStallProbe.PATIENCE);
             duringCheck.run();
             answers.join();
         }

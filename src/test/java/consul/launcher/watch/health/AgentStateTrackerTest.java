@@ -31,7 +31,7 @@ final class AgentStateTrackerTest {
     void listsANewServerAtThePollThatShowsItInTheRaftConfiguration(@TempDir Path data) {
         ConsulClient client = agent.open();
         var tracker = new AgentStateTracker(
-                AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, agent.name, 0),
+                DutyProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, agent.name, 0),
                 new ConsulAgents(client, _ -> client),
                 new LauncherFiles(data),
                 () -> Instant.EPOCH,

@@ -108,7 +108,7 @@ final class ServerTrackerTest {
 
     private ServerTracker tracker(AgentRole role, Duty... duties) {
         ConsulClient client = agent.open();
-        AgentProfile profile = AgentProfiles.of(role, Set.of(duties), 3, agent.name, 0);
+        DutyProfile profile = DutyProfiles.of(role, Set.of(duties), 3, agent.name, 0);
         return new ServerTracker(profile, new ConsulAgents(client, _ -> client), () -> now, log.log());
     }
 

@@ -158,7 +158,7 @@ final class WakeRuleTest {
 
     @Test
     void wakesAnOperatorToDecideADeferredBootstrap() {
-        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instanceId, 0);
+        var profile = DutyProfiles.of(AgentRole.SERVER, Set.of(Duty.QUORUM), 3, instanceId, 0);
         AgentState state = stateOfLoneServer(Leader.NOT_YET, /* defersBootstrap= */ true);
 
         assertEquals(Map.of(Duty.QUORUM, new Need(Cause.NO_RAFT_DATA, START)), new WakeRule(profile, state).needs());
@@ -179,13 +179,13 @@ final class WakeRuleTest {
                 hasReport,
                 Optional.of(missingSince),
                 /* defersBootstrap= */ false);
-        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(Duty.TOKENS), 3, instanceId, 0);
+        var profile = DutyProfiles.of(AgentRole.SERVER, Set.of(Duty.TOKENS), 3, instanceId, 0);
         assertEquals(
                 Map.of(Duty.TOKENS, new Need(Cause.TOKEN_MISSING, missingSince)), new WakeRule(profile, state).needs());
     }
 
     private Set<Duty> dutiesOfServer(Duty duty, int expectedServers, AgentState state) {
-        var profile = AgentProfiles.of(AgentRole.SERVER, Set.of(duty), expectedServers, instanceId, 0);
+        var profile = DutyProfiles.of(AgentRole.SERVER, Set.of(duty), expectedServers, instanceId, 0);
         return new WakeRule(profile, state).needs().keySet();
     }
 
@@ -203,7 +203,7 @@ final class WakeRuleTest {
     }
 
     private @Nullable Need need(Duty duty, AgentRole role, Leader leader, int seconds) {
-        AgentProfile profile = AgentProfiles.of(role, Set.of(duty), 3, instanceId, jitter);
+        DutyProfile profile = DutyProfiles.of(role, Set.of(duty), 3, instanceId, jitter);
         AgentState health = new AgentState(
                 START.plusSeconds(seconds),
                 new Timed<>(leader, START),

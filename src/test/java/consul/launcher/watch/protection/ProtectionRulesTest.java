@@ -8,7 +8,7 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.watch.protection.AgentSetup.Start;
+import consul.launcher.watch.protection.ProtectionSetup.Start;
 import consul.launcher.watch.protection.ProtectionState.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -174,7 +174,7 @@ final class ProtectionRulesTest {
 
     private Protections protections() {
         Settings settings = Settings.read(new Environment(variables));
-        var agent = new AgentSetup(
+        var agent = new ProtectionSetup(
                 settings, role, start, configuration, Discovery.NONE, /* hasKeyring= */ false, Optional.empty());
         return ProtectionRules.decide(agent, observed);
     }

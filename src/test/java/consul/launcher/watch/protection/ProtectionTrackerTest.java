@@ -31,7 +31,7 @@ final class ProtectionTrackerTest {
             }
         });
         Settings settings = new CommandLine().context(data, data, "").settings();
-        AgentSetup agent = RunningSetup.assumed(settings, AgentRole.CLIENT).agent();
+        ProtectionSetup agent = RunningSetup.assumed(settings, AgentRole.CLIENT).agent();
         Observations atStart = Observations.NONE
                 .with(Prerequisite.EC2_INSTANCE.fails("stays"))
                 .with(Prerequisite.CATALOG_ENTRY.fails("ends"));

@@ -19,7 +19,7 @@ import consul.launcher.testkit.Command;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.ServerCertificate;
-import consul.launcher.watch.protection.AgentSetup;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -278,10 +278,10 @@ final class AlarmFactsProbeTest {
     }
 
     private AlarmFactsProbe probeAt(Instant now) {
-        var setup = new AgentSetup(
+        var setup = new ProtectionSetup(
                 Settings.read(new Environment(variables)),
                 AgentRole.SERVER,
-                AgentSetup.Start.SUPERVISED,
+                ProtectionSetup.Start.SUPERVISED,
                 Optional.empty(),
                 Discovery.NONE,
                 /* hasKeyring= */ false,

@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 ///
 /// There can be several: a host's PID namespace also has the agents of its containers. A command refers to the agent
 /// that uses `CONSUL_DATA_DIR`, or else to those in its network namespace, or else to those that it reaches in another.
-public final class AgentLocator {
+public final class TargetAgent {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    private AgentLocator() {}
+    private TargetAgent() {}
 
     /// The agent's API for a command that replaces the whole state of a cluster. Refuses to choose among several
     /// agents.
@@ -47,7 +47,7 @@ public final class AgentLocator {
     /// The arguments of each agent that the command may refer to.
     public static List<List<String>> running(LauncherContext context) {
         return candidates(context.settings(), context.proc()).stream()
-                .map(AgentLocator::definingArguments)
+                .map(TargetAgent::definingArguments)
                 .toList();
     }
 

@@ -6,7 +6,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.RecordedLog;
-import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A follower at index 100, whose leader is at 200.
-final class StallPollTest {
+final class RaftLogStallPollTest {
 
     private static final String WARNING = "stores none of the leader's writes: free its disk if it is full";
     private static final RaftServer LEADER = new RaftServer("id-2", "10.0.0.2:8300", true);
@@ -35,15 +35,15 @@ final class StallPollTest {
     private final RecordedLog log = new RecordedLog();
     private Instant now = Instant.EPOCH;
     private Instant diskStalledUntil = Instant.MIN;
-    private StallPoll stall;
+    private RaftLogStallPoll stall;
 
     @BeforeEach
     void follow() {
         agent.leader = LEADER.address();
         agent.configuration = List.of(agent.asVoter(), LEADER);
         agent.lastIndexes.put(LEADER.id(), 200L);
-        stall = new StallPoll(
-                new StallProbe(agent.open(), data), time -> diskStalledUntil.isAfter(time), now, log.log());
+        stall = new RaftLogStallPoll(
+                new RaftLogStallProbe(agent.open(), data), time -> diskStalledUntil.isAfter(time), now, log.log());
     }
 
     private void pollFor(int seconds) {

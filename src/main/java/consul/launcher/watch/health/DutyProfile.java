@@ -16,10 +16,10 @@ import java.util.Set;
 /// @param instanceId the id of the agent's EC2 instance; an empty string if it isn't known
 /// @param jitter a random number from 0 to 1, so that the agents of a fleet don't all act at once
 /// @param comparesLogs whether the launcher compares the server's raft log with the leader's. That needs no operator
-public record AgentProfile(
+public record DutyProfile(
         AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter, boolean comparesLogs) {
 
-    public static AgentProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
+    public static DutyProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
         Set<Duty> duties = EnumSet.noneOf(Duty.class);
         for (ApiFeature feature : ApiFeature.of(role, settings)) {
             switch (feature) {
@@ -51,7 +51,7 @@ public record AgentProfile(
         FailSafe failSafe = new FailSafe(settings);
         duties.removeIf(duty -> !isAllowed(duty, failSafe));
         int expectedServers = settings.agent().bootstrapExpect().orElse(0);
-        return new AgentProfile(role, duties, expectedServers, instanceId, Math.random(), duties.contains(Duty.QUORUM));
+        return new DutyProfile(role, duties, expectedServers, instanceId, Math.random(), duties.contains(Duty.QUORUM));
     }
 
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {
@@ -64,10 +64,10 @@ public record AgentProfile(
     }
 
     /// The same agent with no other duties than these.
-    public AgentProfile withOnly(Set<Duty> allowed) {
+    public DutyProfile withOnly(Set<Duty> allowed) {
         Set<Duty> kept = new HashSet<>(duties);
         kept.retainAll(allowed);
-        return new AgentProfile(role, kept, expectedServers, instanceId, jitter, comparesLogs);
+        return new DutyProfile(role, kept, expectedServers, instanceId, jitter, comparesLogs);
     }
 
     public boolean has(Duty duty) {

@@ -6,7 +6,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.testkit.FakeAgent;
-import consul.launcher.watch.health.StallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// `doctor` at a follower whose log ends at index 100, on a clock that only its pauses move.
-final class StallExamTest {
+final class RaftLogStallExamTest {
 
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
@@ -36,7 +36,7 @@ final class StallExamTest {
         };
         var report = new DoctorReport(new CommandLine().context(directory, directory, ""));
 
-        new StallExam(new StallProbe(agent.open(), directory), () -> now, sleeper, report).run();
+        new RaftLogStallExam(new RaftLogStallProbe(agent.open(), directory), () -> now, sleeper, report).run();
 
         assertEquals(exitCode, report.exitCode());
         assertEquals(endsAt, now.getEpochSecond());

@@ -5,12 +5,12 @@ import consul.launcher.common.protocol.Duty;
 import java.util.Set;
 
 /// Profiles of agents whose operator may run.
-public final class AgentProfiles {
+public final class DutyProfiles {
 
-    private AgentProfiles() {}
+    private DutyProfiles() {}
 
-    public static AgentProfile of(
+    public static DutyProfile of(
             AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter) {
-        return new AgentProfile(role, duties, expectedServers, instanceId, jitter, duties.contains(Duty.QUORUM));
+        return new DutyProfile(role, duties, expectedServers, instanceId, jitter, duties.contains(Duty.QUORUM));
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The remedy is a restart, so this needs more evidence than [consul.launcher.agent.api.VoterProgress]. It waits
 /// longer, reads the server's own index, and spares a server that is receiving its data.
-public final class StallProbe {
+public final class RaftLogStallProbe {
 
     /// After a restart or a cut, raft takes up to 10 s to give up a connection, and backs off for 10 s more.
     public static final Duration CONFIRMATION = Duration.ofSeconds(30);
@@ -40,7 +40,7 @@ public final class StallProbe {
     /// The log's last index; null unless the last observation found it behind.
     private @Nullable Timed<Long> standstill;
 
-    public StallProbe(ConsulClient agent, Path data) {
+    public RaftLogStallProbe(ConsulClient agent, Path data) {
         this.agent = agent;
         this.data = data;
     }

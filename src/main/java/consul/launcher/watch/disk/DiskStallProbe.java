@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /// Gathers the facts for the [DiskStallPolicy], by requests that need no disk. `/v1/agent/self` isn't among those: it
 /// can hang while writes do. Each request has its own thread, since the API's client may log.
-final class StalledServerProbe {
+final class DiskStallProbe {
 
     static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -32,7 +32,7 @@ final class StalledServerProbe {
     private List<RaftServer> lastConfiguration = List.of();
 
     /// @param notices empty unless the launcher answers a termination hook
-    StalledServerProbe(ConsulClient agent, ExpectedNode node, Optional<TerminationNotices> notices) {
+    DiskStallProbe(ConsulClient agent, ExpectedNode node, Optional<TerminationNotices> notices) {
         this.agent = agent;
         this.node = node;
         this.notices = notices;

@@ -20,7 +20,7 @@ import java.util.Optional;
 ///     no process to read it from
 /// @param hasKeyring whether the data directory has gossip keys, which Consul uses without any setting
 /// @param operatorObstacle why the supervising launcher starts no operator beside Consul; empty if it may start one
-public record AgentSetup(
+public record ProtectionSetup(
         Settings variables,
         AgentRole role,
         Start start,
@@ -43,7 +43,7 @@ public record AgentSetup(
         }
     }
 
-    public static AgentSetup of(
+    public static ProtectionSetup of(
             Settings variables,
             Start start,
             ExplicitSettings configuration,
@@ -51,18 +51,18 @@ public record AgentSetup(
             Discovery discovery,
             Path data) {
         boolean hasKeyring = Files.exists(new Keyring(data).file());
-        return new AgentSetup(
+        return new ProtectionSetup(
                 variables, role, start, Optional.of(configuration), discovery, hasKeyring, Optional.empty());
     }
 
     /// The same agent with other values of some variables.
-    public AgentSetup with(Map<String, String> values) {
-        return new AgentSetup(
+    public ProtectionSetup with(Map<String, String> values) {
+        return new ProtectionSetup(
                 variables.with(values), role, start, configuration, discovery, hasKeyring, operatorObstacle);
     }
 
-    public AgentSetup withOperatorObstacle(Optional<String> obstacle) {
-        return new AgentSetup(variables, role, start, configuration, discovery, hasKeyring, obstacle);
+    public ProtectionSetup withOperatorObstacle(Optional<String> obstacle) {
+        return new ProtectionSetup(variables, role, start, configuration, discovery, hasKeyring, obstacle);
     }
 
     /// The settings, plus those that Consul's configuration implies, such as the tag in `-retry-join`.

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Where `recovery` looks for what the supervising launcher knows.
-final class AgentLocatorTest {
+final class TargetAgentTest {
 
     @TempDir
     private Path directory;
@@ -27,7 +27,7 @@ final class AgentLocatorTest {
     private Path foundDataDirectory() {
         Map<String, String> variables =
                 Map.of("CONSUL_DATA_DIR", directory.resolve("configured").toString());
-        return AgentLocator.dataDirectory(Settings.read(new Environment(variables)), directory.resolve("proc"));
+        return TargetAgent.dataDirectory(Settings.read(new Environment(variables)), directory.resolve("proc"));
     }
 
     /// The processes that run here, and the directory that is found. In `bare` no launcher keeps anything; in
@@ -111,10 +111,10 @@ final class AgentLocatorTest {
         ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()));
         ConsulApiSettings given = ConsulApiSettings.from(new Environment(Map.of("CONSUL_HTTP_ADDR", "10.0.0.2:8500")));
 
-        assertThrows(LaunchException.class, () -> AgentLocator.onlyApi(none, two));
-        assertEquals("http://10.0.0.2:8500", AgentLocator.onlyApi(given, two).toString());
+        assertThrows(LaunchException.class, () -> TargetAgent.onlyApi(none, two));
+        assertEquals("http://10.0.0.2:8500", TargetAgent.onlyApi(given, two).toString());
         assertEquals(
                 "http://10.0.0.1:8500",
-                AgentLocator.onlyApi(none, two.subList(0, 1)).toString());
+                TargetAgent.onlyApi(none, two.subList(0, 1)).toString());
     }
 }

@@ -2,13 +2,13 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.time.Sleeper;
-import consul.launcher.watch.health.StallProbe;
-import consul.launcher.watch.health.StallProbe.Progress;
+import consul.launcher.watch.health.RaftLogStallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe.Progress;
 import java.time.Duration;
 import java.time.InstantSource;
 
 /// Checks that a server stores the leader's writes. A log that is behind is watched until it grows, or has stalled.
-record StallExam(StallProbe probe, InstantSource clock, Sleeper sleeper, DoctorReport report) {
+record RaftLogStallExam(RaftLogStallProbe probe, InstantSource clock, Sleeper sleeper, DoctorReport report) {
 
     private static final String TOPIC = "raft";
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -23,7 +23,7 @@ record StallExam(StallProbe probe, InstantSource clock, Sleeper sleeper, DoctorR
             case STORING -> report.ok(TOPIC, "this server stores the leader's writes");
             case RECEIVING, BEHIND ->
                 report.unchecked(TOPIC, "not checked until this server has its data and its vote");
-            case STALLED -> report.problem(TOPIC, StallProbe.problem());
+            case STALLED -> report.problem(TOPIC, RaftLogStallProbe.problem());
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// Measures for how long a disk has stalled: a thread of Consul stays in one wait, and the disk completes no write.
 /// The wait alone isn't enough, since on a slow disk a sync waits for all that others have written before it.
-final class StallTimer {
+final class DiskStallTimer {
 
     /// The most that one sample adds. Samples are further apart only if the launcher didn't run, as in a paused
     /// container, whose frozen threads look like those that wait for a disk.

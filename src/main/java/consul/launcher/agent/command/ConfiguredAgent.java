@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 ///
 /// @param variables the launcher's variables that become flags
 /// @param explicit Consul's own arguments and configuration, which take precedence over the variables
-public record AgentDefinition(AgentSettings variables, ExplicitSettings explicit) {
+public record ConfiguredAgent(AgentSettings variables, ExplicitSettings explicit) {
 
     /// A smaller cluster can't survive the loss of a server, and autopilot removes none of its voters.
     public static final int SMALLEST_REDUNDANT_CLUSTER = 3;

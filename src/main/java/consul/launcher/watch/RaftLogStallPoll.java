@@ -3,27 +3,27 @@ package consul.launcher.watch;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.DenialBackoff;
-import consul.launcher.watch.health.StallProbe;
-import consul.launcher.watch.health.StallProbe.Progress;
+import consul.launcher.watch.health.RaftLogStallProbe;
+import consul.launcher.watch.health.RaftLogStallProbe.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 
 /// Warns once if a supervised server has stalled, and says when it stores entries again. It restarts nothing, since
 /// Consul may not start on a disk that is still full.
-final class StallPoll {
+final class RaftLogStallPoll {
 
     private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final String TOPIC = "stall";
 
-    private final StallProbe probe;
+    private final RaftLogStallProbe probe;
     private final Predicate<Instant> hasDiskStalledSince;
     private final Log log;
     private final DenialBackoff backoff = new DenialBackoff();
 
     private Instant due;
 
-    StallPoll(StallProbe probe, Predicate<Instant> hasDiskStalledSince, Instant start, Log log) {
+    RaftLogStallPoll(RaftLogStallProbe probe, Predicate<Instant> hasDiskStalledSince, Instant start, Log log) {
         this.probe = probe;
         this.hasDiskStalledSince = hasDiskStalledSince;
         this.due = start.plus(INTERVAL);
@@ -50,8 +50,8 @@ final class StallPoll {
 
     /// A stall of the disk that has just ended counts too, since raft takes a while to send entries again.
     private void warn(Instant now) {
-        boolean isDisk = hasDiskStalledSince.test(now.minus(StallProbe.CONFIRMATION));
-        String warning = (isDisk ? StallProbe.problemOfDisk() : StallProbe.problem()).line();
+        boolean isDisk = hasDiskStalledSince.test(now.minus(RaftLogStallProbe.CONFIRMATION));
+        String warning = (isDisk ? RaftLogStallProbe.problemOfDisk() : RaftLogStallProbe.problem()).line();
         log.warnOnce(TOPIC, warning, warning);
     }
 
