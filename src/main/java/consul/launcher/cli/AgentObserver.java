@@ -12,7 +12,6 @@ import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.host.process.RunningAgents.Agent;
-import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
@@ -23,7 +22,7 @@ import java.util.Set;
 
 /// Makes the [AgentObservation] for `ready` and the other commands. Facts that only a supervising launcher knows are
 /// read from that launcher's files.
-record AgentObserver(LauncherContext context, ConsulClient agent) {
+record AgentObserver(TargetAgent target, ConsulClient agent) {
 
     /// @param tokenPatience see [RestoreService#find]
     AgentObservation take(Duration tokenPatience) {
@@ -51,7 +50,7 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
 
     /// The launcher may not have polled since the client joined, so this makes the launcher's lookup.
     private boolean awaitsRestartWithoutCache() {
-        return TargetAgent.process(context)
+        return target.process()
                         .filter(AgentObserver::isClientWithLaunchersCache)
                         .isPresent()
                 && CachedLookup.of(agent, CachedLookup.FIRST_NAME).outcome() == Outcome.NO_STREAM_SERVED;
@@ -65,7 +64,7 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
     }
 
     private Optional<AgentCondition> faultOfServer() {
-        return new SavedHealth(context)
+        return new SavedHealth(target)
                 .published()
                 .map(health -> health.condition().state())
                 .filter(Set.of(AgentCondition.LOG_BEHIND, AgentCondition.LOG_DIVERGED, AgentCondition.STUCK)::contains);
@@ -73,11 +72,10 @@ record AgentObserver(LauncherContext context, ConsulClient agent) {
 
     /// Ignores the mark in exec mode, where no launcher would ever remove it.
     private boolean isMarkedForRestore() {
-        Settings settings = context.settings();
+        Settings settings = target.settings();
         boolean takesSnapshots = settings.container().mode() == Mode.SUPERVISE
                 && settings.snapshot().location().isPresent()
                 && new FailSafe(settings).allowsSnapshots();
-        return takesSnapshots
-                && new NewServerMark(TargetAgent.dataDirectory(context)).awaitsRestore(settings.snapshot());
+        return takesSnapshots && new NewServerMark(target.dataDirectory()).awaitsRestore(settings.snapshot());
     }
 }

@@ -6,6 +6,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.cli.doctor.AgentDiagnosis;
 import consul.launcher.cli.doctor.AgentExam;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
@@ -14,7 +15,7 @@ import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
 
 /// Gathers the [AgentDiagnosis] from the sources of `ready` and `health`. Writes no file.
-record DiagnosisSurvey(LauncherContext context, AgentRole role) {
+record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole role) {
 
     AgentDiagnosis take(ConsulClient agent) {
         AgentObservation patient = AgentObservation.of(agent.leader());
@@ -23,7 +24,7 @@ record DiagnosisSurvey(LauncherContext context, AgentRole role) {
         }
         AgentObservation seen = asReadySees(agent, patient);
         var probe = new ConditionProbe(role, agent);
-        HealthCheck health = new SavedHealth(context).published().orElseGet(() -> check(probe, seen));
+        HealthCheck health = new SavedHealth(target).published().orElseGet(() -> check(probe, seen));
         AgentCondition condition = health.condition().state();
         if (role == AgentRole.CLIENT && !seen.hasLeader() && isUnexplained(condition)) {
             condition = probe.ofClientWithoutLeader();
@@ -41,11 +42,11 @@ record DiagnosisSurvey(LauncherContext context, AgentRole role) {
         if (ReadyFile.of(context.settings(), context.clock()).isKept()) {
             return patient;
         }
-        return new AgentObserver(context, agent).take(patient.leader(), RestoreService.DELAY);
+        return new AgentObserver(target, agent).take(patient.leader(), RestoreService.DELAY);
     }
 
     private HealthCheck check(ConditionProbe probe, AgentObservation seen) {
-        HealthCheck before = new SavedHealth(context)
+        HealthCheck before = new SavedHealth(target)
                 .read()
                 .map(HealthFile.Content::health)
                 .orElse(HealthCheck.starting(context.clock().instant()));

@@ -35,7 +35,6 @@ import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
 import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.status.MissingVoters;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,23 +50,22 @@ final class DoctorCommand {
 
     private final Deadline deadline = new Deadline(PATIENCE);
     private final LauncherContext context;
+    private final TargetAgent target;
     private final DoctorReport report;
 
     DoctorCommand(LauncherContext context) {
         this.context = context;
+        this.target = TargetAgent.find(context);
         this.report = new DoctorReport(context);
     }
 
     /// @param words `agent` and its arguments; if there are none, those of the running agent are checked
     int run(List<String> words) {
-        if (HelpCommand.isAskedFor(words)) {
-            return new HelpCommand(context).run(List.of("doctor"));
-        }
         if (!words.isEmpty() && !words.getFirst().equals("agent")) {
             throw LaunchException.usage("doctor [agent ARGS…]");
         }
         Optional<WriteExam> write = beginWrite(words);
-        boolean hasDiskStalled = new DiskExam(context, report).run();
+        boolean hasDiskStalled = new DiskExam(target, report).run();
         if (hasDiskStalled) {
             // The role is in files on that disk.
             write.ifPresent(exam -> exam.run(AgentRole.SERVER));
@@ -80,21 +78,20 @@ final class DoctorCommand {
 
     /// Only for the agent that runs here. Other arguments may mean another agent.
     private Optional<WriteExam> beginWrite(List<String> words) {
-        if (!words.isEmpty() || TargetAgent.process(context).isEmpty()) {
+        if (!words.isEmpty() || target.process().isEmpty()) {
             return Optional.empty();
         }
-        Optional<WriteExam> write = new OutageSurvey(context).agent().map(agent -> new WriteExam(agent, report));
+        Optional<WriteExam> write = new OutageSurvey(target).agent().map(agent -> new WriteExam(agent, report));
         write.ifPresent(WriteExam::begin);
         return write;
     }
 
     private void checkEverything(List<String> words, Optional<WriteExam> write) {
         if (words.isEmpty()) {
-            new OutageSurvey(context).ask().ifPresent(this::reportOutage);
+            new OutageSurvey(target).ask().ifPresent(this::reportOutage);
         }
         // Each check must describe the same agent.
-        List<List<String>> running =
-                TargetAgent.running(context).stream().limit(1).toList();
+        List<List<String>> running = target.arguments().stream().limit(1).toList();
         List<String> arguments = agentArguments(words, running);
 
         Identity identity = new MetadataExam(context.settings().metadata(), identityRule(arguments), report).run();
@@ -118,21 +115,19 @@ final class DoctorCommand {
         if (role == AgentRole.SERVER) {
             LifecycleHookExam.of(settings, identity, ec2.client()).ifPresent(exam -> protections.add(exam.observe()));
         }
-        Path data = TargetAgent.dataDirectory(context);
-        new SnapshotAge(setup.agent(), data, context.clock().instant())
+        new SnapshotAge(setup.agent(), target.dataDirectory(), context.clock().instant())
                 .observe()
                 .ifPresent(protections::add);
         checkPorts(planned, running);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
-        var process = TargetAgent.process(context);
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
         new AgentExam(
                         settings,
                         role,
-                        process,
-                        new DiagnosisSurvey(context, role)::take,
-                        agent -> new FormationExam(agent, new FormationSurvey(context)::take, deadline, report),
+                        target.process(),
+                        new DiagnosisSurvey(context, target, role)::take,
+                        agent -> new FormationExam(agent, new FormationSurvey(target)::take, deadline, report),
                         ec2,
                         protections,
                         catalog,
@@ -200,7 +195,7 @@ final class DoctorCommand {
 
     /// The setup of the running agent, unless the user has given other arguments to check.
     private RunningSetup setupOf(List<String> words, LaunchPlanResult planned, Identity identity) {
-        Optional<RunningSetup> running = words.isEmpty() ? RunningSetup.find(context) : Optional.empty();
+        Optional<RunningSetup> running = words.isEmpty() ? RunningSetup.of(target) : Optional.empty();
         if (running.isPresent()) {
             return running.get();
         }

@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
@@ -18,7 +19,7 @@ final class FormationWatch {
 
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
-    private final FormationSurvey survey;
+    private final LauncherContext context;
     private final Deadline timeout;
     private Optional<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> pending = Optional.empty();
     private Deadline pause = new Deadline(Duration.ZERO);
@@ -26,7 +27,7 @@ final class FormationWatch {
     private boolean isOver;
 
     FormationWatch(LauncherContext context, Deadline timeout) {
-        this.survey = new FormationSurvey(context);
+        this.context = context;
         this.timeout = timeout;
     }
 
@@ -35,7 +36,7 @@ final class FormationWatch {
         pending.filter(CompletableFuture::isDone).ifPresent(look -> note(look.join()));
         boolean isDue = pause.hasPassed() && !timeout.isFurtherAwayThan(ConditionProbe.RPC_TIMEOUT);
         if (pending.isEmpty() && isDue && !isOver) {
-            pending = Optional.of(Deadline.inBackground(survey::take));
+            pending = Optional.of(Deadline.inBackground(() -> new FormationSurvey(TargetAgent.find(context)).take()));
         }
     }
 

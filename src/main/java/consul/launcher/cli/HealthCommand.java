@@ -1,12 +1,10 @@
 package consul.launcher.cli;
 
-import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.host.process.RunningAgents;
@@ -56,31 +54,31 @@ final class HealthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        TargetAgent target = TargetAgent.find(context);
         // Require a Consul process in this container: the agent that answers at the address may belong to the task that
         // this task is replacing.
-        Optional<RunningAgents.Agent> agent = TargetAgent.process(context);
+        Optional<RunningAgents.Agent> agent = target.process();
         Optional<ProcessIdentity> consul = agent.flatMap(running -> ProcessIdentity.of(running.process()));
         if (consul.isEmpty()) {
             return fail("not healthy: no agent runs in this container");
         }
 
-        HealthFile.Content saved = new SavedHealth(context)
+        HealthFile.Content saved = new SavedHealth(target)
                 .read()
                 .orElse(new HealthFile.Content(
                         consul.get(), HealthCheck.starting(context.clock().instant())));
-        AgentCondition condition = probe(agent.orElseThrow().arguments(), saved.health());
+        AgentCondition condition = probe(target, agent.orElseThrow().arguments(), saved.health());
         Instant now = context.clock().instant();
         HealthCheck health = saved.health().after(condition, now);
         remember(new HealthFile(directory, saved.owner()), health);
         return health.passes(now) ? 0 : fail(health.problem());
     }
 
-    private AgentCondition probe(List<String> arguments, HealthCheck before) {
-        ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+    private AgentCondition probe(TargetAgent target, List<String> arguments, HealthCheck before) {
         var configured = new ConfiguredAgent(context.settings().agent(), ExplicitSettings.of(arguments));
         try {
-            var agent = new ConsulClient(ApiLocator.api(settings, List.of(arguments)), settings, TIMEOUT);
-            AgentObservation seen = new AgentObserver(context, agent).take(RestoreService.DELAY);
+            ConsulClient agent = target.client(TIMEOUT);
+            AgentObservation seen = new AgentObserver(target, agent).take(RestoreService.DELAY);
             return new ConditionProbe(configured.role().orElse(AgentRole.CLIENT), agent).find(seen, before);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage()));

@@ -44,7 +44,8 @@ record Launcher(LauncherContext context) {
             case "await-data" -> new RunCommand(context).awaitData(words);
             case "train" -> new RunCommand(context).train(words);
             case "plan" -> new PlanCommand(context).run(words);
-            case "doctor" -> new DoctorCommand(context).run(words);
+            case "doctor" ->
+                HelpCommand.isAskedFor(words) ? dispatch("help", List.of(name)) : new DoctorCommand(context).run(words);
             // Internal commands, which the launcher and the build call.
             case "operate" -> new OperateCommand(context).run(words);
             case "train-operator" -> OperatorTraining.run(context);

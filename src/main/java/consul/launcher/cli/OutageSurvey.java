@@ -1,14 +1,11 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ServerAnswers;
-import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
-import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.status.MissingVoters;
@@ -16,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
-record OutageSurvey(LauncherContext context) {
+record OutageSurvey(TargetAgent target) {
 
     /// For what a server answers from memory.
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
@@ -52,7 +49,7 @@ record OutageSurvey(LauncherContext context) {
     ///
     /// @param answers of an agent that knows no leader
     Optional<MissingVoters> in(ServerAnswers answers) {
-        boolean isLockedOut = new SavedHealth(context)
+        boolean isLockedOut = new SavedHealth(target)
                 .published()
                 .filter(health -> health.condition().state() == AgentCondition.LOCKED_OUT)
                 .isPresent();
@@ -73,9 +70,7 @@ record OutageSurvey(LauncherContext context) {
     /// Empty if the settings of its API are wrong.
     Optional<ConsulClient> agent() {
         try {
-            ConsulApiSettings settings = ReadyCommand.settings(context.settings());
-            return Optional.of(
-                    new ConsulClient(ApiLocator.api(settings, TargetAgent.running(context)), settings, TIMEOUT));
+            return Optional.of(target.client(TIMEOUT));
         } catch (LaunchException | TlsException e) {
             return Optional.empty();
         }

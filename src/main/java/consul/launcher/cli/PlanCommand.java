@@ -63,7 +63,7 @@ record PlanCommand(LauncherContext context) {
     /// Empty if there is no such agent, or if the caller can't stand in for it, as another user or on its host. The
     /// plan is then that of `run` without arguments, which starts plain `consul`.
     private Optional<LaunchPlanResult> planRunningAgent(LaunchPlanner planner) {
-        Optional<List<String>> command = TargetAgent.process(context).map(TargetAgent::commandOf);
+        Optional<List<String>> command = TargetAgent.find(context).process().map(TargetAgent::commandOf);
         if (command.isEmpty()) {
             context.log().info("no single agent runs here: for a server's plan use consul-launcher plan agent -server");
             return Optional.empty();

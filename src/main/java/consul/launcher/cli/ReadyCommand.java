@@ -1,15 +1,10 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.common.settings.ConsulApiSettings;
-import consul.launcher.common.settings.ConsulApiSettings.Address;
-import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
-import consul.launcher.common.variable.Part;
-import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
@@ -17,7 +12,6 @@ import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -53,7 +47,7 @@ final class ReadyCommand implements Callable<Integer> {
         if (!voter && ReadyFile.of(context.settings(), context.clock()).isKept()) {
             return 0;
         }
-        Optional<String> problem = problem(settings(context.settings()), RestoreService.DELAY);
+        Optional<String> problem = problem(TargetAgent.apiSettings(context.settings()), RestoreService.DELAY);
         if (problem.isEmpty()) {
             return 0;
         }
@@ -61,24 +55,14 @@ final class ReadyCommand implements Callable<Integer> {
         return LaunchException.FAILED;
     }
 
-    /// The settings of Consul's API, with the token read from its file.
-    ///
-    /// @throws LaunchException if they have a problem
-    static ConsulApiSettings settings(Settings all) {
-        List<Problem> problems = new ArrayList<>(all.problems(Part.CONSUL_API));
-        ConsulApiSettings settings = all.consulApi().withTokenOfFile(problems::add);
-        LaunchException.throwIfAny(problems);
-        return settings;
-    }
-
-    /// Why the agent isn't ready; empty if it is.
+    /// Why the agent isn't ready; empty if it is. Each call searches for the agent, which may start while `wait` waits.
     ///
     /// @param tokenPatience see [RestoreService#find]
     Optional<String> problem(ConsulApiSettings settings, Duration tokenPatience) {
-        Address address = ApiLocator.api(settings, TargetAgent.running(context));
+        TargetAgent target = TargetAgent.find(context);
         try {
-            ConsulClient agent = new ConsulClient(address, settings, TIMEOUT);
-            Optional<String> problem = Readiness.problem(new AgentObserver(context, agent).take(tokenPatience));
+            ConsulClient agent = target.client(settings, TIMEOUT);
+            Optional<String> problem = Readiness.problem(new AgentObserver(target, agent).take(tokenPatience));
             return voter ? problem.or(() -> problemOfVote(agent)) : problem;
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));

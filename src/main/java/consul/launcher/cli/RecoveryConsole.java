@@ -51,20 +51,22 @@ final class RecoveryConsole {
     }
 
     private final LauncherContext context;
+    private final TargetAgent target;
     private final LauncherFiles files;
     private final RecoveryStatusText status;
     private final RecoveryText text;
 
     RecoveryConsole(LauncherContext context) {
         this.context = context;
-        this.files = new LauncherFiles(TargetAgent.dataDirectory(context));
+        this.target = TargetAgent.find(context);
+        this.files = new LauncherFiles(target.dataDirectory());
         this.status = new RecoveryStatusText(files, context.clock());
         this.text = new RecoveryText(Terminal.of(context));
     }
 
     int status() {
         return inDataDirectory(() -> {
-            var survey = new OutageSurvey(context);
+            var survey = new OutageSurvey(target);
             Leader leader = survey.leader();
             Optional<ServerAnswers> outage = leader == Leader.NONE ? survey.answers() : Optional.empty();
             Optional<OutageReport> report = OutageReport.read(files);
@@ -80,7 +82,7 @@ final class RecoveryConsole {
     private String withoutLeader(Optional<MissingVoters> voters, Optional<OutageReport> report, boolean makesPlans) {
         Optional<FormationFacts> first = Optional.empty();
         if (voters.isEmpty()) {
-            first = new FormationSurvey(context).take().toOptional().orElse(Optional.empty());
+            first = new FormationSurvey(target).take().toOptional().orElse(Optional.empty());
         }
         return first.flatMap(facts -> text.firstStart(facts, report))
                 .orElseGet(() -> text.outage(voters, report, makesPlans));
@@ -236,7 +238,7 @@ final class RecoveryConsole {
 
     /// The newest snapshot, and any problem of this server's last snapshot round, such as a blocked restore.
     private String snapshots() {
-        ProtectionSetup agent = RunningSetup.findOrAssume(context).agent();
+        ProtectionSetup agent = RunningSetup.orAssumed(target).agent();
         var age = new SnapshotAge(agent, files.data(), context.clock().instant());
         Optional<String> newest = age.observe().map(Observation::text);
         if (newest.isEmpty()) {

@@ -1,18 +1,17 @@
 package consul.launcher.cli;
 
-import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
 import java.util.Optional;
 
 /// The [HealthFile] of the agent in this container, as the commands read it.
-record SavedHealth(LauncherContext context) {
+record SavedHealth(TargetAgent target) {
 
     /// Empty if the process that owns the file has ended.
     Optional<HealthFile.Content> read() {
-        return HealthFile.read(context.settings().container().dataDirectory().value())
-                .filter(saved -> saved.owner().isAlive(context.proc()));
+        return HealthFile.read(target.settings().container().dataDirectory().value())
+                .filter(saved -> saved.owner().isAlive(target.proc()));
     }
 
     /// What a supervising launcher has found. Without one, the file is only as new as the last call of `health`.
@@ -21,8 +20,6 @@ record SavedHealth(LauncherContext context) {
     }
 
     private boolean isUnsupervised() {
-        return TargetAgent.process(context)
-                .filter(process -> !process.isSupervised())
-                .isPresent();
+        return target.process().filter(process -> !process.isSupervised()).isPresent();
     }
 }

@@ -73,9 +73,10 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     ConsulClient agent() {
-        ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+        ConsulApiSettings settings = TargetAgent.apiSettings(context.settings());
         try {
-            return new ConsulClient(TargetAgent.onlyApi(settings, TargetAgent.running(context)), settings, TIMEOUT);
+            return new ConsulClient(
+                    TargetAgent.onlyApi(settings, TargetAgent.find(context).arguments()), settings, TIMEOUT);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.CONFIGURATION, String.valueOf(e.getMessage()));
         }

@@ -1,7 +1,6 @@
 package consul.launcher.cli;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
@@ -12,7 +11,6 @@ import consul.launcher.agent.api.Voters;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
-import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
@@ -65,6 +63,7 @@ final class StatusSurvey {
     private static final Duration DISK_LIMIT = Duration.ofSeconds(10);
 
     private final LauncherContext context;
+    private final TargetAgent target;
     private final boolean isDiskLate;
     private final RunningSetup setup;
     private final Settings settings;
@@ -74,17 +73,16 @@ final class StatusSurvey {
     private final Set<Question> late = EnumSet.noneOf(Question.class);
 
     StatusSurvey(LauncherContext context, Duration timeout) throws TlsException {
-        List<List<String>> running = TargetAgent.running(context);
         this.context = context;
-        this.isDiskLate = TargetAgent.waitsForDisk(context, Collections.min(List.of(DISK_LIMIT, timeout)));
+        this.target = TargetAgent.find(context);
+        this.isDiskLate = target.waitsForDisk(Collections.min(List.of(DISK_LIMIT, timeout)));
         this.setup = isDiskLate
                 ? RunningSetup.assumed(context.settings(), AgentRole.SERVER)
-                : RunningSetup.findOrAssume(context);
+                : RunningSetup.orAssumed(target);
         this.settings = setup.agent().settings();
-        this.data = TargetAgent.dataDirectory(context);
+        this.data = target.dataDirectory();
         this.deadline = new Deadline(timeout);
-        ConsulApiSettings api = ReadyCommand.settings(settings);
-        this.agent = new ConsulClient(ApiLocator.api(api, running), api, deadline.requestTimeout());
+        this.agent = target.client(deadline.requestTimeout());
     }
 
     ClusterStatus take() {
@@ -133,7 +131,7 @@ final class StatusSurvey {
                 isServer && !answers.isFromClient() ? write : write.onClient(),
                 late,
                 otherCluster.join(),
-                hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(context).in(answers));
+                hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(target).in(answers));
     }
 
     /// See [CertificateExpiry#unreadableVariable].

@@ -59,7 +59,7 @@ record UndoCopy(
         }
     }
 
-    /// Measures anew, since the state can grow while the question is open.
+    /// Measures anew, since the state can grow and Consul can restart while the question is open.
     private void requireRoom(long restoredBytes) throws SnapshotException {
         Optional<SnapshotRoom> room = serverRoom(context);
         if (isLocal && room.isEmpty()) {
@@ -89,10 +89,10 @@ record UndoCopy(
     }
 
     private static Optional<SnapshotRoom> serverRoom(LauncherContext context) {
-        if (TargetAgent.waitsForDisk(context, DISK_PATIENCE)) {
+        TargetAgent target = TargetAgent.find(context);
+        if (target.waitsForDisk(DISK_PATIENCE)) {
             return Optional.empty();
         }
-        return Optional.of(SnapshotRoom.measure(TargetAgent.dataDirectory(context)))
-                .filter(SnapshotRoom::isOfServer);
+        return Optional.of(SnapshotRoom.measure(target.dataDirectory())).filter(SnapshotRoom::isOfServer);
     }
 }

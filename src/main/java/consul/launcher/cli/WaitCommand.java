@@ -6,6 +6,7 @@ import consul.launcher.common.time.Durations;
 import consul.launcher.host.process.ExecCommand;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ final class WaitCommand implements Callable<Integer> {
 
     private void awaitReadiness() {
         ReadyCommand ready = new ReadyCommand(context);
-        ConsulApiSettings settings = ReadyCommand.settings(context.settings());
+        ConsulApiSettings settings = TargetAgent.apiSettings(context.settings());
         var deadline = new Deadline(timeout);
         var formation = new FormationWatch(context, deadline);
         Optional<String> problem = ready.problem(settings, TOKEN_PATIENCE);

@@ -316,7 +316,9 @@ final class DoctorTest {
                     "consul\0agent\0-data-dir=" + home.resolve(name) + "\0-node=" + name + "\0");
         }
         LauncherContext context = line.context(home.resolve("proc"), home.resolve("etc"), "");
-        assertEquals(List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")), TargetAgent.running(context));
+        assertEquals(
+                List.of(List.of("-data-dir=" + home.resolve("data"), "-node=data")),
+                TargetAgent.find(context).arguments());
     }
 
     @ParameterizedTest
@@ -335,7 +337,7 @@ final class DoctorTest {
 
         LauncherContext context = line.context(home.resolve("proc"), home.resolve("etc"), "");
 
-        assertEquals(found, TargetAgent.running(context).size());
+        assertEquals(found, TargetAgent.find(context).arguments().size());
     }
 
     /// The launcher's `-data-dir` beats `data_dir` in a file.

@@ -1,17 +1,16 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.common.log.Docs;
-import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.status.WriteProbe;
 
 /// Checks whether the running Consul waits for a stalled disk, without touching that disk.
-public record DiskExam(LauncherContext context, DoctorReport report) {
+public record DiskExam(TargetAgent target, DoctorReport report) {
     /// Takes no time, and prints no row, unless Consul is waiting.
     ///
     /// @return whether the disk has stalled
     public boolean run() {
-        boolean hasStalled = TargetAgent.waitsForDisk(context, WriteProbe.PATIENCE);
+        boolean hasStalled = target.waitsForDisk(WriteProbe.PATIENCE);
         if (hasStalled) {
             report.problem(
                     "disk",

@@ -23,7 +23,8 @@ public final class RunningAgents {
 
     /// @param process its directory in `/proc`, named after its process id
     /// @param arguments what follows `agent` on its command line
-    public record Agent(Path process, List<String> arguments) {
+    /// @param ancestors their command lines, the parent's first
+    public record Agent(Path process, List<String> arguments, List<List<String>> ancestors) {
 
         /// Whether a path in the agent's arguments is this directory, and not one of the same name in another
         /// container.
@@ -38,13 +39,13 @@ public final class RunningAgents {
 
         /// Whether a launcher is among its ancestors.
         public boolean isSupervised() {
-            return commandLinesAbove().stream().anyMatch(words -> words.contains(LAUNCHER_MAIN));
+            return ancestors.stream().anyMatch(words -> words.contains(LAUNCHER_MAIN));
         }
 
         /// The arguments of the `consul-launcher run` that has started it. Empty if no ancestor shows them, as in exec
         /// mode without an init.
         public Optional<List<String>> argumentsOfRun() {
-            for (List<String> words : commandLinesAbove()) {
+            for (List<String> words : ancestors) {
                 int run = words.indexOf("run");
                 if (run > 0 && isLauncher(words.get(run - 1))) {
                     return Optional.of(words.subList(run + 1, words.size()));
@@ -63,15 +64,6 @@ public final class RunningAgents {
                 // Either the agent has just ended, or this kernel has no such file.
                 return !Files.exists(own);
             }
-        }
-
-        /// The parent's first.
-        private List<List<String>> commandLinesAbove() {
-            List<List<String>> lines = new ArrayList<>();
-            for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
-                lines.add(readWords(above.get().resolve("cmdline")));
-            }
-            return lines;
         }
 
         private Path asAgentSeesIt(Path path) {
@@ -102,7 +94,7 @@ public final class RunningAgents {
         for (Path process : processes(proc)) {
             List<String> words = readWords(process.resolve("cmdline"));
             if (isAgent(words)) {
-                agents.add(new Agent(process, words.subList(2, words.size())));
+                agents.add(new Agent(process, words.subList(2, words.size()), commandLinesAbove(process)));
             }
         }
         return agents;
@@ -144,6 +136,14 @@ public final class RunningAgents {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private static List<List<String>> commandLinesAbove(Path process) {
+        List<List<String>> lines = new ArrayList<>();
+        for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
+            lines.add(readWords(above.get().resolve("cmdline")));
+        }
+        return lines;
     }
 
     /// Empty for a process that is gone, or whose parent is outside the container.

@@ -35,14 +35,14 @@ import java.util.stream.Stream;
 public record RunningSetup(ProtectionSetup agent, Observations observed) {
 
     /// Empty if no process of an agent can be seen, or it isn't clear which one is meant.
-    public static Optional<RunningSetup> find(LauncherContext context) {
-        return TargetAgent.process(context).map(process -> of(process, context.settings()));
+    public static Optional<RunningSetup> of(TargetAgent target) {
+        return target.process().map(process -> of(process, target.settings()));
     }
 
     /// The running agent's setup, or else that of a server with these variables. For commands that are meant for a
     /// server.
-    public static RunningSetup findOrAssume(LauncherContext context) {
-        return find(context).orElseGet(() -> assumed(context.settings(), AgentRole.SERVER));
+    public static RunningSetup orAssumed(TargetAgent target) {
+        return of(target).orElseGet(() -> assumed(target.settings(), AgentRole.SERVER));
     }
 
     /// The setup that an agent would have with these variables. For an agent that runs elsewhere, or doesn't run yet.

@@ -1,6 +1,7 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -9,6 +10,9 @@ import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.tls.TlsException;
+import consul.launcher.common.variable.Part;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.host.process.DiskWait;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
@@ -16,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,15 +28,40 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds the running agent and its data, for commands such as `ready` and `recovery`.
+/// The running agent that a command such as `ready` or `recovery` refers to, as one search of `/proc` has found it.
 ///
 /// There can be several: a host's PID namespace also has the agents of its containers. A command refers to the agent
 /// that uses `CONSUL_DATA_DIR`, or else to those in its network namespace, or else to those that it reaches in another.
-public final class TargetAgent {
+public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    private TargetAgent() {}
+    public static TargetAgent find(LauncherContext context) {
+        return find(context.settings(), context.proc());
+    }
+
+    static TargetAgent find(Settings settings, Path proc) {
+        return new TargetAgent(settings, proc, search(settings, proc));
+    }
+
+    /// The settings of Consul's API, with the token read from its file.
+    ///
+    /// @throws LaunchException if they have a problem
+    public static ConsulApiSettings apiSettings(Settings all) {
+        List<Problem> problems = new ArrayList<>(all.problems(Part.CONSUL_API));
+        ConsulApiSettings api = all.consulApi().withTokenOfFile(problems::add);
+        LaunchException.throwIfAny(problems);
+        return api;
+    }
+
+    /// @throws LaunchException as [#apiSettings] does
+    public ConsulClient client(Duration timeout) throws TlsException {
+        return client(apiSettings(settings), timeout);
+    }
+
+    public ConsulClient client(ConsulApiSettings api, Duration timeout) throws TlsException {
+        return new ConsulClient(ApiLocator.api(api, arguments()), api, timeout);
+    }
 
     /// The agent's API for a command that replaces the whole state of a cluster. Refuses to choose among several
     /// agents.
@@ -45,10 +75,8 @@ public final class TargetAgent {
     }
 
     /// The arguments of each agent that the command may refer to.
-    public static List<List<String>> running(LauncherContext context) {
-        return candidates(context.settings(), context.proc()).stream()
-                .map(TargetAgent::definingArguments)
-                .toList();
+    public List<List<String>> arguments() {
+        return candidates.stream().map(TargetAgent::definingArguments).toList();
     }
 
     /// Leaves out the flag with which the launcher defers the bootstrap, because it would hide how many servers the
@@ -67,23 +95,21 @@ public final class TargetAgent {
     }
 
     /// The process of the agent that the command refers to; empty if there is none, or more than one.
-    public static Optional<Agent> process(LauncherContext context) {
-        List<Agent> agents = candidates(context.settings(), context.proc());
-        return agents.size() == 1 ? Optional.of(agents.getFirst()) : Optional.empty();
+    public Optional<Agent> process() {
+        return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
     }
 
     /// Whether that process waits this long for a disk. Then even a read of a cached file can wait, to store its access
     /// time, and no signal ends a command that waits there. If there is no such process, a killed Consul counts.
-    public static boolean waitsForDisk(LauncherContext context, Duration time) {
-        List<Path> processes =
-                process(context).map(agent -> List.of(agent.process())).orElseGet(() -> killed(context));
+    public boolean waitsForDisk(Duration time) {
+        List<Path> processes = process().map(agent -> List.of(agent.process())).orElseGet(this::killed);
         return processes.stream().anyMatch(process -> DiskWait.lasts(process, time));
     }
 
     /// Leaves out a Consul if its launcher and this command both set `CONSUL_DATA_DIR`, and to different paths.
-    private static List<Path> killed(LauncherContext context) {
-        Optional<Path> own = context.settings().environment().value(Variables.CONSUL_DATA_DIR);
-        return RunningAgents.ending(context.proc()).stream()
+    private List<Path> killed() {
+        Optional<Path> own = settings.environment().value(Variables.CONSUL_DATA_DIR);
+        return RunningAgents.ending(proc).stream()
                 .filter(process -> {
                     Optional<Path> its =
                             RunningAgents.environmentOfParent(process).value(Variables.CONSUL_DATA_DIR);
@@ -94,13 +120,9 @@ public final class TargetAgent {
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns
     /// `CONSUL_DATA_DIR` if there is no such directory, or more than one.
-    public static Path dataDirectory(LauncherContext context) {
-        return dataDirectory(context.settings(), context.proc());
-    }
-
-    static Path dataDirectory(Settings settings, Path proc) {
+    public Path dataDirectory() {
         Set<Path> found = new HashSet<>();
-        for (Agent agent : candidates(settings, proc)) {
+        for (Agent agent : candidates) {
             Optional<Path> data = ExplicitSettings.dataDirectory(agent.arguments());
             if (data.isPresent() && Files.isDirectory(data.get().resolve("launcher"))) {
                 found.add(data.get());
@@ -109,7 +131,7 @@ public final class TargetAgent {
         return found.size() == 1 ? found.iterator().next() : configured(settings);
     }
 
-    private static List<Agent> candidates(Settings settings, Path proc) {
+    private static List<Agent> search(Settings settings, Path proc) {
         List<Agent> all = RunningAgents.all(proc);
         Stream<Predicate<Agent>> signs = Stream.of(
                 agent -> ApiLocator.uses(agent, configured(settings)),

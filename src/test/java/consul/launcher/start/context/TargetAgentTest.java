@@ -27,7 +27,8 @@ final class TargetAgentTest {
     private Path foundDataDirectory() {
         Map<String, String> variables =
                 Map.of("CONSUL_DATA_DIR", directory.resolve("configured").toString());
-        return TargetAgent.dataDirectory(Settings.read(new Environment(variables)), directory.resolve("proc"));
+        return TargetAgent.find(Settings.read(new Environment(variables)), directory.resolve("proc"))
+                .dataDirectory();
     }
 
     /// The processes that run here, and the directory that is found. In `bare` no launcher keeps anything; in
