@@ -73,9 +73,8 @@ record AgentObserver(TargetAgent target, ConsulClient agent) {
     /// Ignores the mark in exec mode, where no launcher would ever remove it.
     private boolean isMarkedForRestore() {
         Settings settings = target.settings();
-        boolean takesSnapshots = settings.container().mode() == Mode.SUPERVISE
-                && settings.snapshot().location().isPresent()
-                && new FailSafe(settings).allowsSnapshots();
+        boolean takesSnapshots =
+                settings.container().mode() == Mode.SUPERVISE && new FailSafe(settings).takesSnapshots();
         return takesSnapshots && new NewServerMark(target.dataDirectory()).awaitsRestore(settings.snapshot());
     }
 }

@@ -2,7 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.cli.RecoveryConsole.Confirmation;
+import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;

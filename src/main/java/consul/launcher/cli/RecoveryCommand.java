@@ -1,6 +1,6 @@
 package consul.launcher.cli;
 
-import consul.launcher.cli.RecoveryConsole.Confirmation;
+import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.recovery.ApplyOrder;
 import consul.launcher.start.context.LauncherContext;

@@ -3,6 +3,7 @@ package consul.launcher.cli;
 import consul.launcher.agent.api.ServerAnswers;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.OutageSurvey.Leader;
+import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.protocol.Prerequisite;
@@ -40,11 +41,6 @@ final class RecoveryConsole {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-
-    enum Confirmation {
-        ASK,
-        GIVEN
-    }
 
     private interface Work {
         int run() throws IOException, InterruptedException;

@@ -29,7 +29,7 @@ record SnapshotAge(ProtectionSetup agent, Path data, Instant now) {
     /// Empty if no snapshot store is configured, or its settings are invalid.
     Optional<Observation> observe() {
         Settings settings = agent.settings();
-        if (!agent.asksForSnapshots() || !new FailSafe(settings).allowsSnapshots()) {
+        if (!new FailSafe(settings).takesSnapshots()) {
             return Optional.empty();
         }
         try {

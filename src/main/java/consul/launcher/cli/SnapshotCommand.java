@@ -1,6 +1,6 @@
 package consul.launcher.cli;
 
-import consul.launcher.cli.RecoveryConsole.Confirmation;
+import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LauncherContext;

@@ -124,7 +124,7 @@ final class TaskFactory {
     }
 
     private List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) throws IOException {
-        if (settings.snapshot().location().isEmpty() || !new FailSafe(settings).allowsSnapshots()) {
+        if (!new FailSafe(settings).takesSnapshots()) {
             return List.of();
         }
         try {

@@ -1,10 +1,7 @@
 package consul.launcher.agent.api;
 
-import java.io.IOException;
-import java.net.ConnectException;
+import consul.launcher.common.http.TcpProbe;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +25,7 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     /// Bounds sockets and memory where thousands of instances carry the tag.
     private static final int MAX_AT_ONCE = 64;
 
-    private static final int CONNECT_MILLIS = 2000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /// Consul's default.
     private static final int GOSSIP_PORT = 8301;
@@ -105,29 +102,15 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
         if (opener.apply(address).peers() instanceof ApiAnswer.Ok(List<String> peers)) {
             return peers.isEmpty() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS;
         }
-        try {
-            connect(address, rpcPort);
-            return PeerProbe.RPC_ONLY;
-        } catch (ConnectException refused) {
-            return gossips(address) ? PeerProbe.CLIENT : PeerProbe.SILENT;
-        } catch (IOException e) {
-            return PeerProbe.SILENT;
-        }
+        return switch (TcpProbe.port(new InetSocketAddress(address, rpcPort), CONNECT_TIMEOUT)) {
+            case OPEN -> PeerProbe.RPC_ONLY;
+            case CLOSED -> gossips(address) ? PeerProbe.CLIENT : PeerProbe.SILENT;
+            case UNREACHED -> PeerProbe.SILENT;
+        };
     }
 
     private static boolean gossips(String address) {
-        try {
-            connect(address, GOSSIP_PORT);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private static void connect(String address, int port) throws IOException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
-        }
+        return TcpProbe.connects(new InetSocketAddress(address, GOSSIP_PORT), CONNECT_TIMEOUT);
     }
 
     private static <T> Map<String, T> inParallel(

@@ -6,6 +6,7 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Variable;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Decides what happens to a feature whose variable is wrong. The agent still starts, and no feature acts on a guessed
 /// value.
@@ -43,13 +44,13 @@ public record FailSafe(Settings settings) {
                 && !settings.environment().isWrong(Variables.CONSUL_AUTOSCALING_GROUP);
     }
 
-    public boolean allowsSnapshots() {
-        Environment environment = settings.environment();
-        if (environment.isWrong(Variables.CONSUL_SNAPSHOT_URL)
-                || environment.isWrong(Variables.CONSUL_SNAPSHOT_INTERVAL)) {
+    /// Whether a snapshot store is set, and no wrong value turns the snapshots off.
+    public boolean takesSnapshots() {
+        Optional<SnapshotSettings.Location> store = settings.snapshot().location();
+        if (store.isEmpty() || settings.environment().isWrong(Variables.CONSUL_SNAPSHOT_INTERVAL)) {
             return false;
         }
-        boolean usesS3 = settings.snapshot().location().orElse(null) instanceof SnapshotSettings.Location.Bucket;
+        boolean usesS3 = store.get() instanceof SnapshotSettings.Location.Bucket;
         return !usesS3 || allowsService(Variables.AWS_ENDPOINT_URL_S3);
     }
 

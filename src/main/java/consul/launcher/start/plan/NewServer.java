@@ -31,9 +31,8 @@ record NewServer(ConfiguredAgent agent, Settings settings, Path data) {
     /// Adds node metadata that shows the other servers since when this server's raft directory has been empty. A lost
     /// cluster is restored only if all servers have this metadata.
     Identity withEmptySince(Identity identity, Instant now) {
-        boolean mayRestore = settings.snapshot().location().isPresent()
-                && settings.snapshot().restore() != RecoveryMode.OFF
-                && new FailSafe(settings).allowsSnapshots();
+        boolean mayRestore =
+                settings.snapshot().restore() != RecoveryMode.OFF && new FailSafe(settings).takesSnapshots();
         if (!isSupervisedServer() || !mayRestore) {
             return identity;
         }

@@ -57,7 +57,7 @@ public record DutyProfile(
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {
         return switch (duty) {
             case TOKENS, REJOIN_BY_NAME -> true;
-            case SNAPSHOT -> failSafe.allowsSnapshots();
+            case SNAPSHOT -> failSafe.takesSnapshots();
             case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
             case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();
         };

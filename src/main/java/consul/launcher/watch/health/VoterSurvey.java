@@ -7,11 +7,8 @@ import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
-import java.io.IOException;
-import java.net.ConnectException;
+import consul.launcher.common.http.TcpProbe;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -117,13 +114,10 @@ record VoterSurvey(ConsulClient agent, Supplier<List<String>> runningHosts) {
 
     private static Voter tryRaftPort(String raftAddress) {
         int port = Integer.parseInt(raftAddress.substring(raftAddress.lastIndexOf(':') + 1));
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(Member.host(raftAddress), port), (int) TIMEOUT.toMillis());
-            return Voter.PRESENT;
-        } catch (ConnectException refused) {
-            return Voter.GONE;
-        } catch (IOException e) {
-            return Voter.UNREACHED;
-        }
+        return switch (TcpProbe.port(new InetSocketAddress(Member.host(raftAddress), port), TIMEOUT)) {
+            case OPEN -> Voter.PRESENT;
+            case CLOSED -> Voter.GONE;
+            case UNREACHED -> Voter.UNREACHED;
+        };
     }
 }

@@ -246,7 +246,7 @@ public final class ProtectionRules {
         if (!agent.asksForSnapshots()) {
             return Optional.of("CONSUL_SNAPSHOT_URL is not set");
         }
-        if (new FailSafe(settings).allowsSnapshots()) {
+        if (new FailSafe(settings).takesSnapshots()) {
             return Optional.empty();
         }
         return wrongValueOf(

@@ -79,7 +79,7 @@ public record ProtectionSetup(
     /// cluster.
     public boolean runsSnapshotRounds() {
         boolean hasLauncher = start == Start.SUPERVISED || !isServer();
-        return hasLauncher && asksForSnapshots() && new FailSafe(variables).allowsSnapshots();
+        return hasLauncher && new FailSafe(variables).takesSnapshots();
     }
 
     public boolean isServer() {
