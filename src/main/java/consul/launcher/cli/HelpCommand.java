@@ -1,5 +1,12 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.health.HealthCommand;
+import consul.launcher.cli.health.ReadyCommand;
+import consul.launcher.cli.health.WaitCommand;
+import consul.launcher.cli.recovery.RecoveryCommand;
+import consul.launcher.cli.snapshot.SnapshotCommand;
+import consul.launcher.cli.status.StatusCommand;
+import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.start.context.LauncherContext;
 import java.util.ArrayList;

@@ -1,5 +1,12 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.doctor.DoctorCommand;
+import consul.launcher.cli.health.HealthCommand;
+import consul.launcher.cli.health.ReadyCommand;
+import consul.launcher.cli.health.WaitCommand;
+import consul.launcher.cli.recovery.RecoveryCommand;
+import consul.launcher.cli.snapshot.SnapshotCommand;
+import consul.launcher.cli.status.StatusCommand;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.log.StackTrace;

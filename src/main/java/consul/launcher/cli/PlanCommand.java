@@ -2,6 +2,7 @@ package consul.launcher.cli;
 
 import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.cli.terminal.JsonText;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.host.container.ContainerCommand;

@@ -1,5 +1,6 @@
 package consul.launcher.cli;
 
+import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.Product;
 import java.io.IOException;

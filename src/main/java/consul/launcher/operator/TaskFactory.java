@@ -1,12 +1,12 @@
 package consul.launcher.operator;
 
 import consul.launcher.agent.api.ApiLocator;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
-import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
+import consul.launcher.agent.servers.ConsulAgents;
+import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.protocol.Duty;

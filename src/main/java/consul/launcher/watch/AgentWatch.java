@@ -1,10 +1,10 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiLiveness;
-import consul.launcher.agent.api.VoterProgress;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.agent.data.SnapshotParts;
+import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
@@ -14,7 +14,7 @@ import consul.launcher.host.process.AgentControl;
 import consul.launcher.host.process.SupervisorListener;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.duty.DutyProfile;
 import consul.launcher.watch.stop.ClientDrain;
 import consul.launcher.watch.stop.LastSnapshot;
 import consul.launcher.watch.stop.LeadershipTransfer;

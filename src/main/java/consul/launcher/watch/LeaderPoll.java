@@ -6,8 +6,8 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.PollBackoff;
+import consul.launcher.watch.duty.DutyProfile;
 import consul.launcher.watch.health.AgentObservation;
-import consul.launcher.watch.health.DutyProfile;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -9,7 +9,7 @@ import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Variable;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

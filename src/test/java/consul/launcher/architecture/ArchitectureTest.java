@@ -46,7 +46,10 @@ final class ArchitectureTest {
             "agent.config",
             "agent.command",
             "agent.api",
+            "agent.servers",
             "watch.health",
+            "watch.raftlog",
+            "watch.duty",
             "watch.catalog",
             "watch.formation",
             "watch.protection",
@@ -82,6 +85,9 @@ final class ArchitectureTest {
             "operator.schedule",
             "operator");
 
+    private static final List<String> CLI =
+            List.of("cli.terminal", "cli.health", "cli.snapshot", "cli.recovery", "cli.status", "cli.doctor", "cli");
+
     private static final List<String> DRILL = List.of(
             "drill.stage",
             "drill.load",
@@ -97,7 +103,7 @@ final class ArchitectureTest {
             .importPackages("consul.launcher");
 
     static Stream<String> packages() {
-        return Stream.concat(LAUNCHER.stream(), OPERATOR.stream());
+        return Stream.of(LAUNCHER, OPERATOR, CLI).flatMap(List::stream);
     }
 
     @Test
@@ -144,9 +150,7 @@ final class ArchitectureTest {
     @ParameterizedTest
     @MethodSource("packages")
     void usesOnlyThePackagesBeforeIt(String name) {
-        List<String> order = Stream.concat(packages(), Stream.of("cli..")).toList();
-
-        usesNoLaterPackage(name, order).check(MAIN);
+        usesNoLaterPackage(name, packages().toList()).check(MAIN);
     }
 
     private static ArchRule usesNoLaterPackage(String name, List<String> order) {
@@ -172,11 +176,7 @@ final class ArchitectureTest {
 
     @Test
     void listsAndDescribesEveryPackage() throws IOException {
-        Set<String> found = packagesOf(MAIN).stream()
-                .filter(name -> !name.startsWith("cli"))
-                .collect(Collectors.toSet());
-
-        assertEquals(found, packages().collect(Collectors.toSet()));
+        assertEquals(packagesOf(MAIN), packages().collect(Collectors.toSet()));
         assertDescribed("src/main/java", packages().toList());
     }
 
@@ -212,8 +212,8 @@ final class ArchitectureTest {
     void readsTheRealEnvironmentInCliOnly() {
         Set<String> ofThisProcess = Set.of("getenv", "exit", "halt", "in", "out", "err");
         noClasses()
-                .that(resideInAnyPackage(
-                        packages().map(name -> ROOT + name + "..").toArray(String[]::new)))
+                .that()
+                .resideOutsideOfPackage(ROOT + "cli")
                 .should()
                 .accessTargetWhere(describe(
                         "System.getenv, in, out, err, exit, or Runtime.halt",

@@ -34,14 +34,14 @@ public final class CommandLine {
 
     public final Map<String, String> variables = new TreeMap<>();
     public final RecordedLog out = new RecordedLog();
-    final RecordedLog err = new RecordedLog();
+    public final RecordedLog err = new RecordedLog();
     /// Variables that aren't set, not even by [AwsIsolation]. Only [#identity] is asked for metadata.
     final Set<String> unset = new TreeSet<>();
 
     /// What happens while a question is open. It runs before each read of stdin.
-    Executable beforeTyping = () -> {};
+    public Executable beforeTyping = () -> {};
 
-    InstantSource clock = InstantSource.system();
+    public InstantSource clock = InstantSource.system();
     CommandRunner.Result help = new CommandRunner.Result(0, "");
     public IdentityLookup identity = (_, _) -> new IdentityLookup.NotFound(List.of(), List.of(), false);
 
@@ -53,7 +53,7 @@ public final class CommandLine {
     }
 
     /// Makes stdout look like a terminal without colours.
-    void useTerminal(Path home, int width) throws IOException {
+    public void useTerminal(Path home, int width) throws IOException {
         Path descriptors = Files.createDirectories(home.resolve("proc/self/fd"));
         Files.createSymbolicLink(descriptors.resolve("1"), Path.of("/dev/pts/0"));
         help = new CommandRunner.Result(0, "24 " + width);

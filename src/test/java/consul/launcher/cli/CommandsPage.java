@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// docs/commands.md, the reference of the commands.
-final class CommandsPage {
+public final class CommandsPage {
 
     private static final Pattern CODE = Pattern.compile("`(\\w+)`");
 
@@ -30,7 +30,7 @@ final class CommandsPage {
     }
 
     /// The command's table has exactly the fields of this output, and each row names the fields inside its own.
-    static void assertDescribes(String command, JsonNode output) {
+    public static void assertDescribes(String command, JsonNode output) {
         Map<String, String> rows = rowsByField(command);
         Set<String> fields = new TreeSet<>();
         output.fieldNames().forEachRemaining(fields::add);

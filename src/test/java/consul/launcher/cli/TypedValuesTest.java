@@ -7,7 +7,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.time.Durations;
-import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.duty.DutyProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package consul.launcher.testkit;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package consul.launcher.testkit;
 
-import consul.launcher.agent.api.VoterProgress;
-import consul.launcher.agent.api.Voters;
-import consul.launcher.agent.api.Voters.State;
+import consul.launcher.agent.servers.VoterProgress;
+import consul.launcher.agent.servers.Voters;
+import consul.launcher.agent.servers.Voters.State;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;

@@ -10,7 +10,7 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.LeaveMode;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
-import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.duty.ApiFeature;
 import java.nio.file.Files;
 import java.util.EnumSet;
 import java.util.List;

@@ -3,11 +3,11 @@ package consul.launcher.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.common.time.Timed;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.HealthCheck;
-import consul.launcher.watch.health.Timed;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

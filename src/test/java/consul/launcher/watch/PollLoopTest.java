@@ -10,7 +10,7 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.testkit.Eventually;
-import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.duty.ApiFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

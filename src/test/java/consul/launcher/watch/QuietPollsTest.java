@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.testkit.Eventually;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package consul.launcher.watch;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.watch.dispatch.Operators;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
+import consul.launcher.common.time.Timed;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
-import consul.launcher.watch.health.AgentState;
-import consul.launcher.watch.health.Timed;
+import consul.launcher.watch.duty.AgentState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

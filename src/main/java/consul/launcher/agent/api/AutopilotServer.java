@@ -22,7 +22,7 @@ public record AutopilotServer(
         boolean healthy,
         long lastIndex) {
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return serfStatus.equals("alive");
     }
 

@@ -13,7 +13,7 @@ import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.duty.ApiFeature;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

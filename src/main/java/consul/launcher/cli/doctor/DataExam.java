@@ -6,7 +6,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.launch.DataDirectory;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
-import consul.launcher.watch.health.ServerStartRule;
+import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;

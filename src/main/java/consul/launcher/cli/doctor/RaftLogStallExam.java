@@ -2,8 +2,8 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.time.Sleeper;
-import consul.launcher.watch.health.RaftLogStallProbe;
-import consul.launcher.watch.health.RaftLogStallProbe.Progress;
+import consul.launcher.watch.raftlog.RaftLogStallProbe;
+import consul.launcher.watch.raftlog.RaftLogStallProbe.Progress;
 import java.time.Duration;
 import java.time.InstantSource;
 

@@ -1,5 +1,5 @@
-/// The checks of the command `doctor`. Each `…Exam` checks one subject, such as the ports, the EC2 API or the agent. It
-/// changes no data, and writes its lines to the [DoctorReport].
+/// The command `doctor`, and its checks. Each `…Exam` checks one subject, such as the ports, the EC2 API or the agent.
+/// It changes no data, and writes its lines to the [DoctorReport].
 @NullMarked
 package consul.launcher.cli.doctor;
 

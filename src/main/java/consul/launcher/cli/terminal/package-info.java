@@ -1,4 +1,5 @@
-/// The layout of the commands' output: wrapped and coloured on a [Terminal], and one plain line for each row in a pipe.
+/// How the commands talk with a user: their arguments and questions, and their output for a [Terminal], a pipe or
+/// `--json`.
 @NullMarked
 package consul.launcher.cli.terminal;
 

@@ -1,7 +1,7 @@
 package consul.launcher.operator.blockers;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;

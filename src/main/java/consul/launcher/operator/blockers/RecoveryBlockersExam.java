@@ -1,13 +1,13 @@
 package consul.launcher.operator.blockers;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
+import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.variable.Problem;

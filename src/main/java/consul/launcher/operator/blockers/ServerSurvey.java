@@ -1,9 +1,9 @@
 package consul.launcher.operator.blockers;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.cluster.OtherDatacenters;

@@ -1,7 +1,7 @@
 package consul.launcher.operator.bootstrap;
 
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;

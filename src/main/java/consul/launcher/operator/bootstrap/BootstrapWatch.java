@@ -1,9 +1,9 @@
 package consul.launcher.operator.bootstrap;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.time.Durations;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;

@@ -1,6 +1,6 @@
 package consul.launcher.operator.bootstrap;
 
-import consul.launcher.agent.api.PeerProbe;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.MemberIndex;

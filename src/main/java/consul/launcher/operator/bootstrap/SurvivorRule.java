@@ -1,6 +1,6 @@
 package consul.launcher.operator.bootstrap;
 
-import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.log.Docs;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.Launches;

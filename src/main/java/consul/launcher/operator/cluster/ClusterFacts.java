@@ -1,6 +1,6 @@
 package consul.launcher.operator.cluster;
 
-import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.servers.AgentReport;
 import java.time.Instant;
 import java.util.List;
 

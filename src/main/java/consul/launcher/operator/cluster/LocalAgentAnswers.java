@@ -1,8 +1,8 @@
 package consul.launcher.operator.cluster;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package consul.launcher.operator.cluster;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;

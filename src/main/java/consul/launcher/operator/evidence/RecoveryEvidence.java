@@ -1,12 +1,12 @@
 package consul.launcher.operator.evidence;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NodeIdMark;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;

@@ -1,8 +1,8 @@
 package consul.launcher.operator.evidence;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles.DataState;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.Refusal;

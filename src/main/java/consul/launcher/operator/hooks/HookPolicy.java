@@ -1,6 +1,6 @@
 package consul.launcher.operator.hooks;
 
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.task.Decision;

@@ -2,8 +2,8 @@ package consul.launcher.operator.hooks;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.VoterProgress;
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.VoterProgress;
+import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.operator.aws.AwsFailure.AwsException;

@@ -1,7 +1,7 @@
 package consul.launcher.operator.join;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.MemberIndex;
 import consul.launcher.operator.task.Decision;

@@ -1,10 +1,10 @@
 package consul.launcher.operator.join;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;

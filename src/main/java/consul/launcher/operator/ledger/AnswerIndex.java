@@ -1,7 +1,7 @@
 package consul.launcher.operator.ledger;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

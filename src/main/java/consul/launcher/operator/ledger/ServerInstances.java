@@ -1,7 +1,7 @@
 package consul.launcher.operator.ledger;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import java.util.HashMap;

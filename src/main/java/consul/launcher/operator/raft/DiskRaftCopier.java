@@ -1,10 +1,10 @@
 package consul.launcher.operator.raft;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.RaftStores;
 import consul.launcher.agent.data.SnapshotRoom;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.files.HeldDirectory;

@@ -1,10 +1,10 @@
 package consul.launcher.operator.raft;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.files.HeldDirectory;
 import consul.launcher.common.files.NoFollow;
 import java.io.IOException;

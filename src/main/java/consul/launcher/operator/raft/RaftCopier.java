@@ -1,7 +1,7 @@
 package consul.launcher.operator.raft;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.servers.Agents;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.servers.AgentReport;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

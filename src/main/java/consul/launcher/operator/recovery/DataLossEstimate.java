@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.CaughtUpMark;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.evidence.Liveness;
 import consul.launcher.operator.evidence.RecoveryFacts;

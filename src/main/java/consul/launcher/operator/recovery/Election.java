@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

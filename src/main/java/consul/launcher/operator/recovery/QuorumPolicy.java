@@ -1,10 +1,10 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.cluster.Ec2Answers;

@@ -1,7 +1,7 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.settings.RecoverySettings;

@@ -1,10 +1,10 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.PeersJson;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.evidence.Liveness;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.ledger.DeathProof;

@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.text.InstanceId;

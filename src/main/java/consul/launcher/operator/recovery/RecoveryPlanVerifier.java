@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.FatalRecoveryPlans;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.evidence.BlockedReason;
 import consul.launcher.operator.evidence.RecoveryEvidence;
 import consul.launcher.operator.task.Decision;

@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.protocol.Message.Call;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.common.text.InstanceId;

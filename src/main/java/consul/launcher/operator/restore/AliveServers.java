@@ -1,10 +1,10 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.snapshot.ConsulAnswers;

@@ -1,6 +1,6 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;

@@ -1,8 +1,8 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.common.text.InstanceId;

@@ -1,6 +1,6 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentReport;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;

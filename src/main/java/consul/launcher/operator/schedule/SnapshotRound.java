@@ -1,6 +1,5 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
@@ -8,6 +7,7 @@ import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;

@@ -1,8 +1,8 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.AliveServers;

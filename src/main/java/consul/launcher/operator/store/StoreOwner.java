@@ -1,6 +1,6 @@
 package consul.launcher.operator.store;
 
-import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import java.time.Instant;

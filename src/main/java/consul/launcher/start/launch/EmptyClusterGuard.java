@@ -1,9 +1,7 @@
 package consul.launcher.start.launch;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ApiLocator;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.SnapshotService;
@@ -13,6 +11,8 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.data.StoredRegistrations;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.start.context.LaunchException;
@@ -20,8 +20,8 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.dispatch.ServerSearch;
-import consul.launcher.watch.health.ServerStartRule;
 import consul.launcher.watch.protection.Safeguard;
+import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -15,7 +15,7 @@ import consul.launcher.host.container.CgroupMemory;
 import consul.launcher.host.container.CgroupMemory.Limit;
 import consul.launcher.host.metadata.TaskMemory;
 import consul.launcher.start.plan.LaunchPlan.Memory;
-import consul.launcher.watch.health.DutyProfile;
+import consul.launcher.watch.duty.DutyProfile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

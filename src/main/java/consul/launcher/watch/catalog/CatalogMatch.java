@@ -1,8 +1,8 @@
 package consul.launcher.watch.catalog;
 
 import consul.launcher.agent.api.CatalogClient.SerfHealth;
+import consul.launcher.common.time.Timed;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.watch.health.Timed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

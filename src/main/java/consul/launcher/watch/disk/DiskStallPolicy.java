@@ -1,6 +1,6 @@
 package consul.launcher.watch.disk;
 
-import consul.launcher.agent.api.Quorum;
+import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.settings.AgentSettings;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package consul.launcher.watch.dispatch;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.StoredNode;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.log.Log;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import consul.launcher.common.protocol.Message.Call;
 import consul.launcher.common.protocol.Message.Reply;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.common.protocol.Prerequisite.Observation;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import consul.launcher.common.protocol.Message.Reply;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.common.time.Durations;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

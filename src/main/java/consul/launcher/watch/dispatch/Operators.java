@@ -2,7 +2,7 @@ package consul.launcher.watch.dispatch;
 
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
-import consul.launcher.watch.health.AgentState;
+import consul.launcher.watch.duty.AgentState;
 import java.util.Map;
 
 /// How the poll loop has the operator do its duties. No method waits for a duty to finish.

@@ -3,7 +3,7 @@ package consul.launcher.watch.formation;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.DenialBackoff;
-import consul.launcher.watch.health.Timed;
+import consul.launcher.common.time.Timed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package consul.launcher.watch.health;
 
 import consul.launcher.common.protocol.Duty;
+import consul.launcher.common.time.Timed;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,6 +1,7 @@
 package consul.launcher.watch.health;
 
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.common.time.Timed;
 import consul.launcher.host.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RestoreState;
-import consul.launcher.agent.api.Voters;
-import consul.launcher.agent.api.Voters.Voter;
+import consul.launcher.agent.servers.Quorum;
+import consul.launcher.agent.servers.Voters;
+import consul.launcher.agent.servers.Voters.Voter;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;

@@ -1,12 +1,12 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationRule;
 import java.util.Collections;

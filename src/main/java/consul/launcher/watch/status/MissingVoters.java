@@ -2,7 +2,7 @@ package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.servers.ServerAnswers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

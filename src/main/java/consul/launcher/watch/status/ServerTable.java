@@ -1,11 +1,11 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.Quorum;
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Quorum;
+import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.text.InstanceId;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.Quorum;
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Quorum;
+import consul.launcher.agent.servers.Voters;
 import java.util.List;
 
 /// The words of `status` and `doctor` for a leader that takes no write, and where to look for the cause. Pure.

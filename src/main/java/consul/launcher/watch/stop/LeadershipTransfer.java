@@ -8,7 +8,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.context.Threads;
-import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.duty.ApiFeature;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

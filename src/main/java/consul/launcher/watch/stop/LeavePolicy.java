@@ -1,8 +1,8 @@
 package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AutopilotServer;
-import consul.launcher.agent.api.Quorum;
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Quorum;
+import consul.launcher.agent.servers.Voters;
 import java.time.Duration;
 import java.util.List;
 

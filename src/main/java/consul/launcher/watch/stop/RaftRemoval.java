@@ -6,7 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Log;
-import consul.launcher.watch.health.ApiFeature;
+import consul.launcher.watch.duty.ApiFeature;
 import java.time.Duration;
 import java.util.List;
 

@@ -6,10 +6,10 @@ import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.Timed;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.context.WatchedAgent;
-import consul.launcher.watch.health.AgentState;
-import consul.launcher.watch.health.Timed;
+import consul.launcher.watch.duty.AgentState;
 import java.time.Duration;
 import java.util.List;
 

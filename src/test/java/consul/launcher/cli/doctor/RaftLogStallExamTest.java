@@ -6,7 +6,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.testkit.FakeAgent;
-import consul.launcher.watch.health.RaftLogStallProbe;
+import consul.launcher.watch.raftlog.RaftLogStallProbe;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

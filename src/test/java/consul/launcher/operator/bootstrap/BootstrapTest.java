@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.Launches;
 import consul.launcher.operator.aws.Ec2Instance.State;

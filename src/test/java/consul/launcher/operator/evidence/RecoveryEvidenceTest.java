@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.cluster.Refusal;

@@ -2,10 +2,10 @@ package consul.launcher.operator.hooks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
@@ -14,9 +14,9 @@ import consul.launcher.testkit.DutyDriver;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.TestVoters;
-import consul.launcher.watch.health.AgentState;
-import consul.launcher.watch.health.DutyProfile;
-import consul.launcher.watch.health.DutyProfiles;
+import consul.launcher.watch.duty.AgentState;
+import consul.launcher.watch.duty.DutyProfile;
+import consul.launcher.watch.duty.DutyProfiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

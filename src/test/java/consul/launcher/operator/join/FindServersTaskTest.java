@@ -3,8 +3,8 @@ package consul.launcher.operator.join;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.agent.api.Agents;
-import consul.launcher.agent.api.ConsulAgents;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.protocol.Duty;

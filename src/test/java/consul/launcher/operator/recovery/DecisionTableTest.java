@@ -7,10 +7,10 @@ import static consul.launcher.operator.recovery.Scene.instance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.State;

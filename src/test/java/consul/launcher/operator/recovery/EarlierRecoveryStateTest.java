@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.recovery.RecoveryPlan.ByHand;

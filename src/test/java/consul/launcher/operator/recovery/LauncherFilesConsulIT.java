@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;

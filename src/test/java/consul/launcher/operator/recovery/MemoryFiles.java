@@ -1,8 +1,8 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.DataFiles;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.operator.raft.OutageSnapshot;
 import consul.launcher.operator.raft.RaftCopier;
 import java.io.IOException;

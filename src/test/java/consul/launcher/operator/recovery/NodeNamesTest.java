@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
-import consul.launcher.agent.api.ServerAnswers;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;

@@ -7,14 +7,14 @@ import static consul.launcher.operator.recovery.Scene.server;
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;

@@ -2,12 +2,12 @@ package consul.launcher.operator.recovery;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles.DataState;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.settings.Variables;

@@ -1,12 +1,12 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.operator.recovery.SimulatedGossip.Known;
 import java.nio.file.Path;
 import java.time.Duration;

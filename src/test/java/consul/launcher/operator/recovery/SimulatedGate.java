@@ -1,10 +1,10 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
-import consul.launcher.watch.health.ServerStartRule;
+import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

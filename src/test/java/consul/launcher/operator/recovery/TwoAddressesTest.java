@@ -7,10 +7,10 @@ import static consul.launcher.operator.recovery.Scene.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.ClusterObserver;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.operator.aws.Ec2Instance;
 import java.io.IOException;

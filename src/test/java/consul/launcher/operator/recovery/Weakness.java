@@ -1,9 +1,9 @@
 package consul.launcher.operator.recovery;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles.DataState;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;

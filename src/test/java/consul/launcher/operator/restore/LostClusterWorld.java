@@ -1,11 +1,11 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.operator.aws.AwsFailure;

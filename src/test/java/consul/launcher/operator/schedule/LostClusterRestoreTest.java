@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.AgentReport;
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.Agents;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.PeerProbe;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.ConsulAgents;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Next;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import consul.launcher.agent.api.RestoreState;
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Voters;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.ProtectionState.Kind;

@@ -3,7 +3,7 @@ package consul.launcher.watch.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.RestoreState;
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Voters;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;

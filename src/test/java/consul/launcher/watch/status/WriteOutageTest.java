@@ -2,7 +2,7 @@ package consul.launcher.watch.status;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.Voters;
+import consul.launcher.agent.servers.Voters;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;

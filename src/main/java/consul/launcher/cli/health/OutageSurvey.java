@@ -1,0 +1,78 @@
+package consul.launcher.cli.health;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.servers.ServerAnswers;
+import consul.launcher.common.tls.TlsException;
+import consul.launcher.start.context.LaunchException;
+import consul.launcher.start.context.TargetAgent;
+import consul.launcher.watch.health.AgentCondition;
+import consul.launcher.watch.status.MissingVoters;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
+public record OutageSurvey(TargetAgent target) {
+
+    /// For what a server answers from memory.
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
+
+    /// Without a leader, an agent can take 7 s to describe itself.
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /// What the agent says of its leader.
+    public enum Leader {
+        KNOWN,
+        NONE,
+        /// `doctor` says why.
+        NO_ANSWER
+    }
+
+    public Optional<MissingVoters> ask() {
+        return leader() == Leader.NONE ? answers().flatMap(this::in) : Optional.empty();
+    }
+
+    public Leader leader() {
+        return agent().map(
+                        agent -> new Deadline(SHORT_TIMEOUT).ask(agent::leader).join())
+                .flatMap(ApiAnswer::toOptional)
+                .map(address -> address.isEmpty() ? Leader.NONE : Leader.KNOWN)
+                .orElse(Leader.NO_ANSWER);
+    }
+
+    public Optional<ServerAnswers> answers() {
+        return agent().map(agent -> ServerAnswers.take(agent, new Deadline(TIMEOUT)));
+    }
+
+    /// Empty for a server that is locked out: the voters are missing only from its own gossip pool.
+    ///
+    /// @param answers of an agent that knows no leader
+    public Optional<MissingVoters> in(ServerAnswers answers) {
+        boolean isLockedOut = new SavedHealth(target)
+                .published()
+                .filter(health -> health.condition().state() == AgentCondition.LOCKED_OUT)
+                .isPresent();
+        if (isLockedOut) {
+            return Optional.empty();
+        }
+        return MissingVoters.of(answers).filter(voters -> voters.areAllListed() || !mayHideMembers());
+    }
+
+    /// Consul leaves out the members that the token may not read, although they may be alive.
+    private boolean mayHideMembers() {
+        return agent().map(agent ->
+                        new Deadline(SHORT_TIMEOUT).ask(agent::mayHideMembers).join())
+                .flatMap(ApiAnswer::toOptional)
+                .orElse(false);
+    }
+
+    /// Empty if the settings of its API are wrong.
+    public Optional<ConsulClient> agent() {
+        try {
+            return Optional.of(target.client(TIMEOUT));
+        } catch (LaunchException | TlsException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package consul.launcher.cli.snapshot;
+
+import consul.launcher.cli.terminal.CommandParser;
+import consul.launcher.cli.terminal.Confirmation;
+import consul.launcher.operator.archive.SnapshotArchive;
+import consul.launcher.operator.store.StoredSnapshot;
+import consul.launcher.start.context.LauncherContext;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The options and help of `snapshot`. It works on any machine with an agent; `list` and `inspect` need none.
+@Command(
+        name = "snapshot",
+        customSynopsis = {
+            "consul-launcher snapshot save, list [--json],",
+            "inspect [--json] [NAME|latest], or restore [--yes] [--as-is] [NAME|latest]"
+        },
+        description = {"Save, list, inspect and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
+public record SnapshotCommand(LauncherContext context) {
+
+    static final class Format {
+        @Option(
+                names = {"--json", "-json"},
+                description = "Print JSON.")
+        boolean json;
+    }
+
+    static final class Selection {
+        @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name from snapshot list. Default: latest.")
+        String name = SnapshotAccess.LATEST;
+    }
+
+    public int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Command(
+            name = "save",
+            customSynopsis = "consul-launcher snapshot save",
+            description = "Take a snapshot, verify and store it, and delete expired ones.")
+    void save() throws IOException {
+        new ManualSave(context, SnapshotAccess.open(context)).run();
+    }
+
+    @Command(
+            name = "list",
+            customSynopsis = "consul-launcher snapshot list [--json]",
+            description = "List the stored snapshots, the newest first.")
+    void list(@Mixin Format format) throws IOException {
+        List<StoredSnapshot> all = SnapshotAccess.open(context).store().list();
+        if (format.json) {
+            context.print(SnapshotJson.list(all));
+        } else if (all.isEmpty()) {
+            context.log().info("there is no snapshot");
+        } else {
+            context.print(SnapshotText.list(all, context.clock().instant()));
+        }
+    }
+
+    @Command(
+            name = "inspect",
+            customSynopsis = "consul-launcher snapshot inspect [--json] [NAME|latest]",
+            description = "Fetch and verify a snapshot, and print what it holds.")
+    void inspect(@Mixin Format format, @Mixin Selection selection) throws IOException {
+        ImportedSnapshot.refuse(selection.name, "inspect", context.settings().snapshot());
+        SnapshotAccess access = SnapshotAccess.open(context);
+        StoredSnapshot snapshot = access.find(selection.name, _ -> true);
+        try (SnapshotAccess.LocalCopy copy = access.newLocalCopy()) {
+            SnapshotArchive archive = access.fetch(snapshot, copy);
+            if (format.json) {
+                context.print(SnapshotJson.details(snapshot, archive));
+            } else {
+                context.print(
+                        SnapshotText.details(snapshot, archive, context.clock().instant()));
+            }
+        }
+    }
+
+    @Command(
+            name = "restore",
+            customSynopsis = "consul-launcher snapshot restore [--yes] [--as-is] [NAME|latest]",
+            description =
+                    "Replace the datacenter's whole state by a snapshot. Later writes are lost, and sessions end.")
+    void restore(
+            @Option(
+                            names = {"--yes", "-yes"},
+                            description = "Don't ask for confirmation.")
+                    boolean yes,
+            @Option(
+                            names = {"--as-is", "-as-is"},
+                            description = "Keep the snapshot's sessions and raft index.")
+                    boolean asIs,
+            @Mixin Selection selection)
+            throws IOException {
+        ImportedSnapshot.refuse(selection.name, "restore", context.settings().snapshot());
+        Confirmation confirmation = yes ? Confirmation.GIVEN : Confirmation.ASK;
+        ManualRestore.Content content = asIs ? ManualRestore.Content.AS_STORED : ManualRestore.Content.PREPARED;
+        new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation, content);
+    }
+
+    /// One round of the schedule, as the leader's operator does it.
+    @Command(name = "scheduled", hidden = true)
+    int scheduled() throws IOException {
+        SnapshotAccess access = SnapshotAccess.open(context);
+        return new ScheduledSnapshots(context, access.agent()).run();
+    }
+}

@@ -1,0 +1,103 @@
+package consul.launcher.cli.status;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.TokenCheck;
+import consul.launcher.cli.snapshot.SnapshotAge;
+import consul.launcher.common.protocol.Prerequisite;
+import consul.launcher.common.protocol.Prerequisite.Observation;
+import consul.launcher.common.settings.SecuritySettings;
+import consul.launcher.start.context.RunningSetup;
+import consul.launcher.watch.protection.Observations;
+import consul.launcher.watch.protection.Protection;
+import consul.launcher.watch.protection.ProtectionRules;
+import consul.launcher.watch.protection.ProtectionSetup.Start;
+import consul.launcher.watch.protection.Protections;
+import consul.launcher.watch.status.AlarmFactsProbe;
+import consul.launcher.watch.status.ClusterStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// Finds the state of the protections for `status`, from the faults that the launcher has recorded and from the checks
+/// that finish before the deadline.
+final class ProtectionSurvey {
+
+    /// A check that runs in the background. If it gets no answer, its protection is unknown.
+    private record Pending(Protection protection, CompletableFuture<ApiAnswer<Optional<Observation>>> answer) {}
+
+    private final RunningSetup setup;
+    private final ConsulClient agent;
+    private final Deadline deadline;
+
+    /// A later check overrules an earlier check of the same prerequisite.
+    private final List<Pending> pending = new ArrayList<>();
+
+    private boolean isLeaderless;
+
+    ProtectionSurvey(RunningSetup setup, ConsulClient agent, Deadline deadline) {
+        this.setup = setup;
+        this.agent = agent;
+        this.deadline = deadline;
+    }
+
+    void askStore(SnapshotAge store) {
+        if (setup.agent().asksForSnapshots()) {
+            pending.add(new Pending(Protection.SNAPSHOTS, deadline.ask(() -> new ApiAnswer.Ok<>(store.observe()))));
+        }
+    }
+
+    /// @param recoveryBlockers checks what would block a recovery, and observes the deadline itself
+    void askCluster(
+            ApiAnswer<String> leader, AlarmFactsProbe probe, Supplier<ApiAnswer<Observation>> recoveryBlockers) {
+        isLeaderless = leader.equals(new ApiAnswer.Ok<>(""));
+        if (isLeaderless) {
+            return;
+        }
+        // Ignore the faults that the launcher has recorded, because they may be fixed by now.
+        if (ProtectionRules.decide(setup.agent(), Observations.NONE)
+                .of(Protection.RECOVERY)
+                .isOn()) {
+            Supplier<ApiAnswer<Optional<Observation>>> question =
+                    () -> leader.then(_ -> recoveryBlockers.get()).map(Optional::of);
+            pending.add(new Pending(Protection.RECOVERY, Deadline.inBackground(question)));
+        }
+        if (leader.toOptional().isEmpty()) {
+            return;
+        }
+        if (setup.agent().asksForSnapshots()) {
+            var failure =
+                    deadline.ask(() -> new ApiAnswer.Ok<>(probe.snapshotRound().filter(round -> !round.holds())));
+            pending.add(new Pending(Protection.SNAPSHOTS, failure));
+        }
+        if (setup.agent().start() == Start.EXEC && agent.security().managesAcls()) {
+            pending.add(new Pending(Protection.ACLS, deadline.ask(this::tokens)));
+        }
+    }
+
+    private ApiAnswer<Optional<Observation>> tokens() {
+        return new TokenCheck(agent)
+                .problems(SecuritySettings.TOKENS)
+                .map(problems -> Optional.of(Prerequisite.TOKENS.holdsWithout(problems, "")));
+    }
+
+    Protections await() {
+        Observations observed = setup.observed();
+        for (Pending question : pending) {
+            Optional<Observation> seen = question.answer().join().toOptional().orElse(Optional.empty());
+            observed = observed.with(seen.stream().toList());
+        }
+        Protections states = ProtectionRules.decide(setup.agent(), observed);
+        for (Pending question : pending) {
+            ApiAnswer<?> answer = question.answer().join();
+            if (answer.toOptional().isEmpty()) {
+                String why = answer.isLate() ? ClusterStatus.LATE : answer.describe();
+                states = states.withUnknown(question.protection(), why);
+            }
+        }
+        return isLeaderless ? states.withUnknown(Protection.RECOVERY, Protections.RECOVERY_IN_OUTAGE) : states;
+    }
+}

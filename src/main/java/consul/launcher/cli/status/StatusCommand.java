@@ -1,0 +1,77 @@
+package consul.launcher.cli.status;
+
+import consul.launcher.cli.terminal.CommandParser;
+import consul.launcher.cli.terminal.Terminal;
+import consul.launcher.common.time.Durations;
+import consul.launcher.common.tls.TlsException;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.watch.status.ClusterStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/// `status`: the whole cluster on one screen.
+@Command(
+        name = "status",
+        customSynopsis = "consul-launcher status [--json] [--timeout TIME]",
+        description = {
+            "Show the cluster from this server, and what to do.",
+            "Exits with 0 if all is well, 1 for a warning, 2 if critical."
+        })
+public final class StatusCommand implements Callable<Integer> {
+
+    private final LauncherContext context;
+
+    @Option(
+            names = {"--json", "-json"},
+            description = "Print JSON.")
+    boolean json;
+
+    @Option(
+            names = {"--timeout", "-timeout"},
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = TimeoutConverter.class,
+            description = "Show as unknown what hasn't answered after this time. Default: ${DEFAULT-VALUE}.")
+    Duration timeout = Duration.ZERO;
+
+    public StatusCommand(LauncherContext context) {
+        this.context = context;
+    }
+
+    public int run(List<String> words) {
+        return CommandParser.run(context, this, words);
+    }
+
+    @Override
+    public Integer call() throws TlsException {
+        var survey = new StatusSurvey(context, timeout);
+        ClusterStatus status = survey.take();
+        if (json) {
+            context.print(StatusJson.of(status));
+        } else {
+            context.print(new StatusText(status, survey.unreadableCertificate(), Terminal.of(context)).text());
+        }
+        return switch (status.level()) {
+            case OK -> 0;
+            case WARNING -> 1;
+            case CRITICAL -> 2;
+        };
+    }
+
+    static final class TimeoutConverter implements ITypeConverter<Duration> {
+        private static final Duration LONGEST = Duration.ofHours(1);
+
+        @Override
+        public Duration convert(String text) {
+            return Durations.parse(text)
+                    .filter(time -> time.isPositive() && time.compareTo(LONGEST) <= 0)
+                    .orElseThrow(
+                            () -> new TypeConversionException("'" + text + "': give a time such as 60s, up to 1h"));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package consul.launcher.cli.terminal;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import consul.launcher.common.log.UrlMasker;
+import consul.launcher.watch.protection.Protections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// What commands print with `--json`.
+public final class JsonText {
+
+    private JsonText() {}
+
+    /// @param pairs keys and values, alternating
+    public static Map<String, Object> object(Object... pairs) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            object.put(pairs[i].toString(), pairs[i + 1]);
+        }
+        return object;
+    }
+
+    /// @param value of maps, lists, records and simple values
+    public static String of(Object value) {
+        JsonMapper mapper = JsonMapper.builder()
+                .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .build();
+        try {
+            return mapper.writeValueAsString(value) + "\n";
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("can't write " + value.getClass() + " as JSON", e);
+        }
+    }
+
+    /// The state and the text of each protection, by its key.
+    public static Object protections(Protections protections) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        protections
+                .states()
+                .forEach((protection, state) -> json.put(
+                        protection.key(), object("state", state.kind(), "text", UrlMasker.inText(state.text()))));
+        return json;
+    }
+}
