@@ -9,10 +9,10 @@ import java.time.format.DateTimeParseException;
 ///     applies
 public record ApplyOrder(String hash, Duration acceptedLoss) {
 
-    static final ApplyOrder NONE = new ApplyOrder("", Duration.ZERO);
+    public static final ApplyOrder NONE = new ApplyOrder("", Duration.ZERO);
 
     /// A loss that can't be read isn't accepted.
-    static ApplyOrder parse(String text) {
+    public static ApplyOrder parse(String text) {
         String[] words = text.split(" ", 2);
         try {
             return new ApplyOrder(words[0], words.length == 2 ? Duration.parse(words[1]) : Duration.ZERO);
@@ -21,7 +21,7 @@ public record ApplyOrder(String hash, Duration acceptedLoss) {
         }
     }
 
-    String text() {
+    public String text() {
         return acceptedLoss.isZero() ? hash : hash + " " + acceptedLoss;
     }
 

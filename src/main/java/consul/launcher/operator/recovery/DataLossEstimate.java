@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 /// @param from shortly before this server's log was last known to be complete; [Instant#MIN] if there is no bound
 /// @param until when the dead servers were first seen dead; the same as `from` if nothing is lost
 /// @param extent the size of the loss, in a few words
-record DataLossEstimate(Instant from, Instant until, String extent, String reason) {
+public record DataLossEstimate(Instant from, Instant until, String extent, String reason) {
 
-    String text() {
+    public String text() {
         return extent + ": " + reason;
     }
 
     /// The longest time in which writes can have been acknowledged without a survivor.
-    Duration bound() {
+    public Duration bound() {
         return from.equals(Instant.MIN) ? RecoverySettings.ANY_LOSS : Duration.between(from, until);
     }
 

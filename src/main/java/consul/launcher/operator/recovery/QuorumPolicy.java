@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /// Decides whether a lost quorum may be recovered. The first guard that objects gives the decision. If none does,
 /// there is a plan.
-final class QuorumPolicy {
+public final class QuorumPolicy {
 
     static final String LEADER = "a leader was seen within the confirmation time";
     static final String CONFIRMING = "the time without a leader is not yet confirmed";
@@ -68,7 +68,7 @@ final class QuorumPolicy {
     }
 
     /// Pure: the same facts give the same decision.
-    static Decision<RecoveryPlan> decide(RecoveryFacts facts) {
+    public static Decision<RecoveryPlan> decide(RecoveryFacts facts) {
         QuorumPolicy policy = new QuorumPolicy(facts);
         for (Guard guard : GUARDS) {
             Optional<Decision<RecoveryPlan>> objection = guard.objection(policy);

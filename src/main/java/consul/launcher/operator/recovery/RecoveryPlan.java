@@ -28,7 +28,7 @@ import okio.ByteString;
 /// @param byHand why only `recovery apply` may apply the plan on this server; empty if mode `auto` may
 /// @param newerSnapshot the name of a stored snapshot that has writes which the voter's log lacks
 /// @param retry present while mode `auto` pauses after an attempt that it gave up
-record RecoveryPlan(
+public record RecoveryPlan(
         RecoveryFacts facts,
         List<AgentReport> survivors,
         List<DeadServer> dead,
@@ -84,7 +84,7 @@ record RecoveryPlan(
 
     /// Twelve hexadecimal digits, the same on every survivor for as long as the dead, the survivors and their logs
     /// are the same.
-    String hash() {
+    public String hash() {
         StringBuilder core = new StringBuilder();
         for (DeadServer gone : dead) {
             core.append("dead %s\n".formatted(gone.server().id()));
@@ -108,7 +108,7 @@ record RecoveryPlan(
     }
 
     /// The survivor that becomes the only voter.
-    AgentReport voter() {
+    public AgentReport voter() {
         return survivors.getFirst();
     }
 
@@ -118,7 +118,7 @@ record RecoveryPlan(
         return facts.self().equals(Optional.of(voter()));
     }
 
-    boolean isAutomatic() {
+    public boolean isAutomatic() {
         return isVoterHere() && byHand.isEmpty() && newerSnapshot.isEmpty();
     }
 
@@ -140,7 +140,7 @@ record RecoveryPlan(
     }
 
     /// The raft ids of the new configuration, to verify against.
-    Set<String> raftIds() {
+    public Set<String> raftIds() {
         return survivors.stream().map(AgentReport::raftId).collect(Collectors.toSet());
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reports a recovery to the user: in the log, the audit log, and the files that `consul-launcher recovery` reads. A
 /// report that can't be written doesn't stop the recovery.
-final class RecoveryReporter {
+public final class RecoveryReporter {
 
     private static final Set<Obstacle> FAILURES = Set.of(
             BlockedReason.STOP_FAILED,
@@ -243,7 +243,7 @@ final class RecoveryReporter {
     }
 
     /// A decision without the details that change with each poll.
-    static String gist(Decision<RecoveryPlan> decision) {
+    public static String gist(Decision<RecoveryPlan> decision) {
         return switch (decision) {
             case Decision.Nothing(String why, String _) -> why;
             case Decision.Wait(Instant _, String why, String _) -> why;

@@ -46,7 +46,7 @@ import org.slf4j.event.Level;
 public final class InProcessLauncher {
 
     /// All that the two processes talk to, beside the agents.
-    interface World extends Ec2InstanceLookup, AgentControl, NewerSnapshotSearch.Store, InstantSource {
+    public interface World extends Ec2InstanceLookup, AgentControl, NewerSnapshotSearch.Store, InstantSource {
         MemoryFiles disk();
 
         void log(Level level, String line);
@@ -97,7 +97,7 @@ public final class InProcessLauncher {
     /// Time passes while that poll restarts Consul, and the launcher has only one thread for its polls.
     private boolean inBootstrapPoll;
 
-    InProcessLauncher(RecoverySettings settings, String instanceId, World world, Agents agents) {
+    public InProcessLauncher(RecoverySettings settings, String instanceId, World world, Agents agents) {
         this.world = world;
         this.agents = agents;
         this.settings = settings;
@@ -114,7 +114,7 @@ public final class InProcessLauncher {
     }
 
     /// What a launcher does before it starts Consul.
-    void settle() {
+    public void settle() {
         Map<String, String> texts = world.disk().texts;
         if (texts.containsKey("launcher/journal") || texts.containsKey("launcher/peers.json")) {
             try {
@@ -125,7 +125,7 @@ public final class InProcessLauncher {
         }
     }
 
-    void poll(AgentObservation status) {
+    public void poll(AgentObservation status) {
         if (inBootstrapPoll) {
             return;
         }
@@ -151,7 +151,7 @@ public final class InProcessLauncher {
         }
     }
 
-    void kill() {
+    public void kill() {
         process.kill();
         killOperator();
     }
@@ -170,7 +170,7 @@ public final class InProcessLauncher {
         return operator != null;
     }
 
-    boolean isInStep() {
+    public boolean isInStep() {
         return inStep;
     }
 

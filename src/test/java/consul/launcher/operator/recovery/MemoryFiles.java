@@ -29,7 +29,7 @@ public class MemoryFiles extends DataFiles implements RaftCopier {
 
     Instant idMade = Instant.EPOCH;
 
-    MemoryFiles(Map<String, String> texts) {
+    public MemoryFiles(Map<String, String> texts) {
         super(Path.of("/consul/data"));
         this.texts = texts;
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /// Finds what a launcher logs twice in a row. It compares all lines of a poll with those of the last poll that had any,
 /// since a plan has many. Times don't count, since a message may differ in nothing else.
-final class RepeatedLines {
+public final class RepeatedLines {
 
     /// Parts of the lines that tell of a new event each time.
     private static final List<String> EVENTS = List.of(
@@ -19,14 +19,14 @@ final class RepeatedLines {
     private List<String> previous = List.of();
     private Object cluster = "";
 
-    void add(String line) {
+    public void add(String line) {
         current.add(TIME.matcher(line).replaceAll(""));
     }
 
     /// What is logged again under another leader, with other servers or with other rights is news.
     ///
     /// @param seen equal for as long as these stay the same
-    void beginPoll(Object seen) {
+    public void beginPoll(Object seen) {
         if (!seen.equals(cluster)) {
             cluster = seen;
             previous = List.of();
@@ -34,7 +34,7 @@ final class RepeatedLines {
     }
 
     /// Returns the first line of a message that was repeated.
-    Optional<String> endPoll() {
+    public Optional<String> endPoll() {
         if (current.isEmpty()) {
             return Optional.empty();
         }

@@ -113,11 +113,11 @@ public final class Scene {
         return new RaftServer(id(letter), address(letter), voter);
     }
 
-    static RaftStats raft(long term, long index, long committed, List<RaftServer> configuration) {
+    public static RaftStats raft(long term, long index, long committed, List<RaftServer> configuration) {
         return new RaftStats("Follower", term, index, committed, committed, Optional.of(Duration.ZERO), configuration);
     }
 
-    static RaftStats raft(long term, long index, RaftServer... configuration) {
+    public static RaftStats raft(long term, long index, RaftServer... configuration) {
         return raft(term, index, index, List.of(configuration));
     }
 
@@ -126,11 +126,11 @@ public final class Scene {
         return raft(term, index, index, configuration);
     }
 
-    static AgentReport report(String letter, RaftStats raft) {
+    public static AgentReport report(String letter, RaftStats raft) {
         return report(instance(letter), id(letter), address(letter), raft);
     }
 
-    static AgentReport report(String name, String raftId, String address, RaftStats raft) {
+    public static AgentReport report(String name, String raftId, String address, RaftStats raft) {
         return Scene.report(name, raftId, address, raft, "");
     }
 
@@ -140,7 +140,7 @@ public final class Scene {
     }
 
     /// @param expected its `-bootstrap-expect`
-    static Member member(String name, String raftId, String address, Member.Status status, int expected) {
+    public static Member member(String name, String raftId, String address, Member.Status status, int expected) {
         var tags = Map.of("role", "consul", "id", raftId, "port", "8300", "expect", String.valueOf(expected));
         return new Member(name, Member.host(address), 8301, status, tags);
     }
@@ -336,7 +336,7 @@ public final class Scene {
                 : fail(RecoveryReporter.headline(decision()));
     }
 
-    static AgentReport report(String name, String raftId, String address, RaftStats raft, String leader) {
+    public static AgentReport report(String name, String raftId, String address, RaftStats raft, String leader) {
         return AgentReports.of(name, raftId, address, raft, leader);
     }
 

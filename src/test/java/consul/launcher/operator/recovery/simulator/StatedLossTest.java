@@ -1,11 +1,11 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.operator.recovery.Oracle.Event;
-import consul.launcher.operator.recovery.Oracle.Kind;
-import consul.launcher.operator.recovery.SimulatedEc2.Trouble;
-import consul.launcher.operator.recovery.SimulatedEc2.Troubled;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Trouble;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Troubled;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles.DataState;
@@ -13,7 +13,8 @@ import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.ledger.DeathProof;
 import consul.launcher.operator.ledger.RecoveryLedger;
-import consul.launcher.operator.recovery.Oracle.Kind;
+import consul.launcher.operator.recovery.Scene;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

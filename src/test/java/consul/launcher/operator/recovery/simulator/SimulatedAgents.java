@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
@@ -7,7 +7,8 @@ import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.agent.servers.PeerProbe;
-import consul.launcher.operator.recovery.SimulatedGossip.Known;
+import consul.launcher.operator.recovery.Scene;
+import consul.launcher.operator.recovery.simulator.SimulatedGossip.Known;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

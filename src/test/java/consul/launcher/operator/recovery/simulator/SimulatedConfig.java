@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftServer;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.settings.Variables;
-import consul.launcher.operator.recovery.SimulatedDisk.Entry;
+import consul.launcher.operator.recovery.simulator.SimulatedDisk.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
-import consul.launcher.operator.recovery.Oracle.Event;
-import consul.launcher.operator.recovery.Oracle.Kind;
-import consul.launcher.operator.recovery.SimulatedDisk.Entry;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
+import consul.launcher.operator.recovery.simulator.SimulatedDisk.Entry;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,8 +1,8 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.SimulatedEc2.Trouble;
-import consul.launcher.operator.recovery.SimulatedEc2.Troubled;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Trouble;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Troubled;
 import java.util.List;
 import java.util.SplittableRandom;
 

@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 /// What can't cross between the two sides of a partition. Gossip runs by UDP; raft and the HTTP API run by TCP.
 final class SimulatedNetwork {

@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,7 +13,16 @@ import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.evidence.RecoveryFacts;
-import consul.launcher.operator.recovery.Oracle.Event;
+import consul.launcher.operator.recovery.ApplyOrder;
+import consul.launcher.operator.recovery.InProcessLauncher;
+import consul.launcher.operator.recovery.MemoryFiles;
+import consul.launcher.operator.recovery.NewerSnapshotSearch;
+import consul.launcher.operator.recovery.OutageReport;
+import consul.launcher.operator.recovery.QuorumPolicy;
+import consul.launcher.operator.recovery.RecoveryPlan;
+import consul.launcher.operator.recovery.RepeatedLines;
+import consul.launcher.operator.recovery.Scene;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.duty.AgentState;
 import consul.launcher.watch.health.AgentObservation;

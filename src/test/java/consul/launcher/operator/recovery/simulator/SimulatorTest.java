@@ -1,11 +1,11 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.operator.recovery.Oracle.Event;
-import consul.launcher.operator.recovery.Oracle.Violation;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

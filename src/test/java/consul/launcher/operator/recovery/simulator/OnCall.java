@@ -1,11 +1,13 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.evidence.BlockedReason;
-import consul.launcher.operator.recovery.Oracle.Event;
-import consul.launcher.operator.recovery.Oracle.Kind;
+import consul.launcher.operator.recovery.RecoveryPlan;
+import consul.launcher.operator.recovery.RecoveryReporter;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
 import consul.launcher.operator.task.Decision;
 import java.util.Comparator;
 import java.util.List;

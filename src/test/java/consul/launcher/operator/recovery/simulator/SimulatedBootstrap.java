@@ -1,7 +1,7 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.operator.recovery.SimulatedGossip.Known;
+import consul.launcher.operator.recovery.simulator.SimulatedGossip.Known;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
-import consul.launcher.operator.recovery.SimulatedDisk.Entry;
+import consul.launcher.operator.recovery.simulator.SimulatedDisk.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

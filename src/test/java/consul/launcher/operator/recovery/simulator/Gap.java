@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 /// A way in which data is still lost, or an empty cluster is bootstrapped beside it, although the launchers do all that
 /// they are built to do. The oracles tell these from violations, `SimulatorTest` bounds how often they come, and a test

@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.operator.aws.Ec2Instance.State;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.recovery.SimulatedEc2.Trouble;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Trouble;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;

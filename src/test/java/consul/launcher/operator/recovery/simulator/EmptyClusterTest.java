@@ -1,12 +1,12 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import consul.launcher.operator.recovery.Oracle.Event;
-import consul.launcher.operator.recovery.Oracle.Kind;
-import consul.launcher.operator.recovery.SimulatedEc2.Trouble;
-import consul.launcher.operator.recovery.SimulatedEc2.Troubled;
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Trouble;
+import consul.launcher.operator.recovery.simulator.SimulatedEc2.Troubled;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -1,9 +1,12 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.ledger.DeathProof;
-import consul.launcher.operator.recovery.SimulatedDisk.Entry;
+import consul.launcher.operator.recovery.ApplyOrder;
+import consul.launcher.operator.recovery.DataLossEstimate;
+import consul.launcher.operator.recovery.RecoveryPlan;
+import consul.launcher.operator.recovery.simulator.SimulatedDisk.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,4 +1,4 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 /// How the servers of a simulated cluster get their node names.
 enum SimulatedNaming {

@@ -1,7 +1,7 @@
-package consul.launcher.operator.recovery;
+package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.operator.recovery.SimulatedDisk.Entry;
+import consul.launcher.operator.recovery.simulator.SimulatedDisk.Entry;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
