@@ -15,8 +15,7 @@ import java.util.Set;
 /// @param patient the agent's leader, and a read from it that waits longer than `ready`, so that a busy agent passes
 /// @param seen what `ready` decides from
 /// @param isHealthy whether `health` passes
-public record AgentDiagnosis(
-        AgentObservation patient, AgentObservation seen, AgentCondition condition, boolean isHealthy) {
+record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCondition condition, boolean isHealthy) {
 
     private static final String IF_LATE =
             "it runs, and may only be busy: look at the machine's load, and ask again; restart it only if it hangs";

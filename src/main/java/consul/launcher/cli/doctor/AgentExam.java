@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 /// @param beginFormation begins to look for why an agent has never had a leader
 /// @param ec2 has listed the instances with the servers' tag
 /// @param begunWrite see [WriteExam#begin]
-public record AgentExam(
+record AgentExam(
         Settings settings,
         AgentRole role,
         Optional<RunningAgents.Agent> process,
@@ -56,10 +56,10 @@ public record AgentExam(
 
     /// Above the 7 s for which Consul holds a request while it looks for a leader, with time to spare on a busy
     /// machine.
-    public static final Duration TIMEOUT = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// @param agents the arguments of each agent that the user may mean
-    public void run(List<List<String>> agents) {
+    void run(List<List<String>> agents) {
         if (!settings.problems(Part.CONSUL_API).isEmpty()) {
             report.skipped("agent", "not asked until the settings are right");
             return;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /// Checks that the catalog's entry for the node matches the agent. Only a lasting difference is a problem. Unless
 /// a supervising launcher has seen it last, this check watches it.
-public record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleeper, DoctorReport report) {
+record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleeper, DoctorReport report) {
 
     static final String TOPIC = "catalog";
     private static final Duration PAUSE = Duration.ofSeconds(5);

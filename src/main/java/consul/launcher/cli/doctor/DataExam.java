@@ -13,11 +13,11 @@ import java.util.Optional;
 
 /// Checks the agent's data directory by the same rules as a start. It does so even while Consul runs, because a Consul
 /// that can't use its data may take a minute to exit.
-public record DataExam(LauncherContext context, LaunchPlanResult planned, DoctorReport report) {
+record DataExam(LauncherContext context, LaunchPlanResult planned, DoctorReport report) {
 
     private static final String TOPIC = "data";
 
-    public void run(Identity identity) {
+    void run(Identity identity) {
         if (!Files.isDirectory(planned.dataDirectory())) {
             return;
         }
@@ -35,7 +35,7 @@ public record DataExam(LauncherContext context, LaunchPlanResult planned, Doctor
     }
 
     /// Call if no agent runs in this container.
-    public void checkOtherUser() {
+    void checkOtherUser() {
         if (context.settings().container().isStandby()) {
             otherUse().ifPresent(use -> report.ok(TOPIC, use + ", so this standby waits"));
         } else {
@@ -44,7 +44,7 @@ public record DataExam(LauncherContext context, LaunchPlanResult planned, Doctor
     }
 
     /// Call if no agent runs in this container.
-    public boolean isWaitingStandby() {
+    boolean isWaitingStandby() {
         return context.settings().container().isStandby() && otherUse().isPresent();
     }
 

@@ -5,11 +5,11 @@ import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.status.WriteProbe;
 
 /// Checks whether the running Consul waits for a stalled disk, without touching that disk.
-public record DiskExam(TargetAgent target, DoctorReport report) {
+record DiskExam(TargetAgent target, DoctorReport report) {
     /// Takes no time, and prints no row, unless Consul is waiting.
     ///
     /// @return whether the disk has stalled
-    public boolean run() {
+    boolean run() {
         boolean hasStalled = target.waitsForDisk(WriteProbe.PATIENCE);
         if (hasStalled) {
             report.problem(

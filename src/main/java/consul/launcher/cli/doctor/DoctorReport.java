@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /// The output of `doctor`: one row for each finding, printed at once, and then a verdict. Secrets in URLs are masked.
-public final class DoctorReport {
+final class DoctorReport {
 
     private static final int TOPIC_WIDTH = 12;
     private static final int STATE_WIDTH = 9;
@@ -22,17 +22,17 @@ public final class DoctorReport {
     private final Set<String> withWarning = new LinkedHashSet<>();
     private final Set<String> unchecked = new LinkedHashSet<>();
 
-    public DoctorReport(LauncherContext context) {
+    DoctorReport(LauncherContext context) {
         this.context = context;
         this.terminal = Terminal.of(context);
     }
 
-    public void ok(String topic, String seen) {
+    void ok(String topic, String seen) {
         print(topic, "ok", Tone.GOOD, seen, "");
     }
 
     /// A row for what is off, or doesn't apply.
-    public void skipped(String topic, String why) {
+    void skipped(String topic, String why) {
         print(topic, "-", Tone.FAINT, why, "");
     }
 
@@ -47,31 +47,31 @@ public final class DoctorReport {
         unchecked.add(subject);
     }
 
-    public void warning(String topic, String seen) {
+    void warning(String topic, String seen) {
         warning(topic, seen, "");
     }
 
-    public void warning(String topic, String seen, String remedy) {
+    void warning(String topic, String seen, String remedy) {
         withWarning.add(topic);
         print(topic, "warning", Tone.WARNING, seen, remedy);
     }
 
     /// A problem whose text includes its remedy.
-    public void problem(String topic, String seen) {
+    void problem(String topic, String seen) {
         problem(topic, seen, "");
     }
 
-    public void problem(String topic, String seen, String remedy) {
+    void problem(String topic, String seen, String remedy) {
         withProblem.add(topic);
         print(topic, "problem", Tone.BAD, seen, remedy);
     }
 
-    public void problem(String topic, Problem problem) {
+    void problem(String topic, Problem problem) {
         problem(topic, problem.what(), problem.remedy());
     }
 
     /// Prints each problem, or one line `ok` if there is none.
-    public void problemsOrOk(String topic, List<Problem> problems, String ifNone) {
+    void problemsOrOk(String topic, List<Problem> problems, String ifNone) {
         if (problems.isEmpty()) {
             ok(topic, ifNone);
         }
@@ -79,7 +79,7 @@ public final class DoctorReport {
     }
 
     /// Prints the last line. It has none of the rows' state words, since scripts search for those and count them.
-    public void verdict() {
+    void verdict() {
         String gaps = unchecked.isEmpty() ? "" : "; not checked: " + String.join(", ", unchecked);
         if (!withProblem.isEmpty()) {
             printVerdict("failed, see above: " + String.join(", ", withProblem), Tone.BAD);
@@ -90,7 +90,7 @@ public final class DoctorReport {
         }
     }
 
-    public int exitCode() {
+    int exitCode() {
         return withProblem.isEmpty() ? 0 : 1;
     }
 

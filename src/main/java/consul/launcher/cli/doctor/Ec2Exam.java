@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Checks that the EC2 API may be asked, and that running instances carry the cluster's tag.
-public final class Ec2Exam {
+final class Ec2Exam {
 
     private static final String TOPIC = "EC2 API";
     private static final AwsFailure NOT_ASKED = AwsFailure.incomplete("EC2 wasn't asked");
@@ -36,13 +36,13 @@ public final class Ec2Exam {
     private final Set<Problem> reported = new HashSet<>();
     private DescribeInstancesResult tagged = NOT_ASKED;
 
-    public Ec2Exam(Settings settings, Identity identity, DoctorReport report) {
+    Ec2Exam(Settings settings, Identity identity, DoctorReport report) {
         this.settings = settings;
         this.identity = identity;
         this.report = report;
     }
 
-    public void run() {
+    void run() {
         AgentSettings agent = settings.agent();
         if (!agent.isSet(Variables.TAG_KEY) && !agent.isSet(Variables.TAG_VALUE)) {
             report.skipped(TOPIC, "not needed: TAG_KEY is not set");
@@ -82,7 +82,7 @@ public final class Ec2Exam {
     }
 
     /// Whether the search by tag worked in [#run]; empty if EC2 wasn't asked.
-    public Optional<Observation> observe(AgentRole role) {
+    Optional<Observation> observe(AgentRole role) {
         if (tagged.equals(NOT_ASKED)) {
             return Optional.empty();
         }
@@ -92,7 +92,7 @@ public final class Ec2Exam {
     }
 
     /// A client whose problems with its settings go into the report.
-    public Ec2Client client() {
+    Ec2Client client() {
         return new Ec2Client(settings, () -> identity, this::reportOnce);
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Says why an agent has never had a leader: by the [FormationRule], and in Consul's own words.
-public final class FormationExam {
+final class FormationExam {
 
     private static final String TOPIC = "leader";
 
@@ -45,7 +45,7 @@ public final class FormationExam {
     /// Begins to gather the facts, since a client's failing request takes as long here as in the other checks.
     ///
     /// @param deadline ends the wait for Consul's next attempt to join
-    public FormationExam(
+    FormationExam(
             ConsulClient agent,
             Function<ConsulClient, ApiAnswer<Optional<FormationFacts>>> survey,
             Deadline deadline,

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that a metadata service identifies this instance.
-public record MetadataExam(MetadataSettings settings, IdentityRule rule, DoctorReport report) {
+record MetadataExam(MetadataSettings settings, IdentityRule rule, DoctorReport report) {
 
     /// Returns the answer, for the other checks.
-    public Identity run() {
+    Identity run() {
         if (settings.mode() == MetadataSettings.Mode.NONE) {
             report.skipped("metadata", "not asked: CONSUL_METADATA=none");
             return Identity.unknown();

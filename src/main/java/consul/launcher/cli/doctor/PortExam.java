@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Checks that the agent's ports are free, by listening on each for a moment.
 /// <https://developer.hashicorp.com/consul/docs/install/ports>
-public record PortExam(ContainerSettings container, DoctorReport report) {
+record PortExam(ContainerSettings container, DoctorReport report) {
 
     private static final int SERVER_RPC = 8300;
     private static final int LAN_GOSSIP = 8301;
@@ -28,7 +28,7 @@ public record PortExam(ContainerSettings container, DoctorReport report) {
     /// Servers listen here by default since Consul 1.14.
     private static final int GRPC_TLS = 8503;
 
-    public void run(LaunchPlan plan) {
+    void run(LaunchPlan plan) {
         List<String> taken = takenPorts(plan);
         if (taken.isEmpty()) {
             report.ok("ports", "the agent's ports are free");

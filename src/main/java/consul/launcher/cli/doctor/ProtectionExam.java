@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Collects what the other checks find out about the protections' prerequisites, and prints the state of each
 /// protection.
-public final class ProtectionExam {
+final class ProtectionExam {
 
     private final RunningSetup setup;
     private final DoctorReport report;
@@ -25,13 +25,13 @@ public final class ProtectionExam {
     private Observations observed;
     private Optional<String> whyRecoveryIsUnknown = Optional.empty();
 
-    public ProtectionExam(RunningSetup setup, DoctorReport report) {
+    ProtectionExam(RunningSetup setup, DoctorReport report) {
         this.setup = setup;
         this.report = report;
         this.observed = setup.observed();
     }
 
-    public void add(Observation observation) {
+    void add(Observation observation) {
         observed = observed.with(observation);
     }
 
@@ -45,7 +45,7 @@ public final class ProtectionExam {
         whyRecoveryIsUnknown = Optional.of(why);
     }
 
-    public void run() {
+    void run() {
         setup.variablesWithoutEffect().ifPresent(text -> report.warning("entry point", text));
         Protections known = ProtectionRules.decide(setup.agent(), observed);
         Protections all = whyRecoveryIsUnknown

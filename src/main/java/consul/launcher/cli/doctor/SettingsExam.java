@@ -17,12 +17,12 @@ import java.util.Optional;
 /// Reports the problems that would stop a launch: first those with directories, then all others.
 ///
 /// @param running the arguments of the running agent, if that is the one to check
-public record SettingsExam(
+record SettingsExam(
         LauncherContext context, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
 
     private static final String IF_LAUNCHED = ", which matters only once the launcher starts this Consul";
 
-    public void run() {
+    void run() {
         List<Problem> ofDirectories = new ArrayList<>();
         List<Problem> others = new ArrayList<>(planned.faults());
         others.addAll(refusals());
@@ -56,7 +56,7 @@ public record SettingsExam(
     ///
     /// @param isForeign whether another entry point has started the running agent, perhaps as another user than the
     ///     launcher would
-    public void reportWarnings(boolean isForeign) {
+    void reportWarnings(boolean isForeign) {
         List<String> warnings = switch (planned) {
             case LaunchPlan plan -> new ArrayList<>(plan.diagnostics().warnings());
             case LaunchPlanResult.Refused refused -> new ArrayList<>(refused.details());

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Checks that the cluster takes a write.
-public final class WriteExam {
+final class WriteExam {
     private static final String TOPIC = "writes";
     private static final String RUNBOOK = "see " + Docs.runbook(WriteOutage.SECTION);
 
@@ -27,20 +27,20 @@ public final class WriteExam {
     private final DoctorReport report;
     private WriteResult early = new WriteResult.Late();
 
-    public WriteExam(ConsulClient agent, DoctorReport report) {
+    WriteExam(ConsulClient agent, DoctorReport report) {
         this.agent = agent;
         this.probe = new WriteProbe(agent);
         this.report = report;
     }
 
     /// Sends the write ahead of [#run], for the [DiskExam]: an idle Consul doesn't wait for its stalled disk.
-    public void begin() {
+    void begin() {
         var deadline = new Deadline(HEAD_START);
         String leader = deadline.ask(agent::leader).join().toOptional().orElse("");
         early = probe.ask(leader, deadline);
     }
 
-    public WriteResult run(AgentRole role) {
+    WriteResult run(AgentRole role) {
         String leader = agent.leader().toOptional().orElse("");
         WriteResult result = early.works() ? early : probe.ask(leader);
         switch (role == AgentRole.CLIENT ? result.onClient() : result) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param awaited the oldest noted end of the leader's log that the local log hasn't reached yet
 /// @param complete the last time up to which the local log is known to have every committed entry
 /// @param hasCaughtUp whether the local log has reached an end of the leader's log since the launcher's start
-public record RaftLogCompleteness(
+record RaftLogCompleteness(
         Contact contact, Optional<LogEnd> awaited, Optional<CaughtUpMark> complete, boolean hasCaughtUp) {
 
     /// How long the local log may take to reach the leader's. A healthy follower needs milliseconds.
