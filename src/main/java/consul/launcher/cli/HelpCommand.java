@@ -49,10 +49,6 @@ final class HelpCommand implements Callable<Integer> {
         return words.size() == 1 && List.of("-h", "-help", "--help").contains(words.getFirst());
     }
 
-    int run(List<String> words) {
-        return CommandParser.run(context, this, words);
-    }
-
     @Override
     public Integer call() {
         CommandLine topic = allCommands();

@@ -7,6 +7,7 @@ import consul.launcher.cli.health.WaitCommand;
 import consul.launcher.cli.recovery.RecoveryCommand;
 import consul.launcher.cli.snapshot.SnapshotCommand;
 import consul.launcher.cli.status.StatusCommand;
+import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.log.StackTrace;
@@ -44,6 +45,9 @@ record Launcher(LauncherContext context) {
 
     /// Loads only the classes of the named command: `ready` and `wait` run with little memory and no AWS SDK.
     private int dispatch(String name, List<String> words) {
+        if (List.of("plan", "doctor").contains(name) && HelpCommand.isAskedFor(words)) {
+            return dispatch("help", List.of(name));
+        }
         return switch (name) {
             // The arguments of these commands are Consul's, so picocli isn't loaded.
             case "run" -> new RunCommand(context).run(words);
@@ -51,21 +55,21 @@ record Launcher(LauncherContext context) {
             case "await-data" -> new RunCommand(context).awaitData(words);
             case "train" -> new RunCommand(context).train(words);
             case "plan" -> new PlanCommand(context).run(words);
-            case "doctor" ->
-                HelpCommand.isAskedFor(words) ? dispatch("help", List.of(name)) : new DoctorCommand(context).run(words);
+            case "doctor" -> new DoctorCommand(context).run(words);
             // Internal commands, which the launcher and the build call.
             case "operate" -> new OperateCommand(context).run(words);
             case "train-operator" -> OperatorTraining.run(context);
 
             // The arguments of these commands are the launcher's own, and picocli parses them.
-            case "ready" -> new ReadyCommand(context).run(words);
-            case "health" -> new HealthCommand(context).run(words);
-            case "status" -> new StatusCommand(context).run(words);
+            case "ready" -> CommandParser.run(context, new ReadyCommand(context), words);
+            case "health" -> CommandParser.run(context, new HealthCommand(context), words);
+            case "status" -> CommandParser.run(context, new StatusCommand(context), words);
             case "wait" -> new WaitCommand(context).run(words);
-            case "recovery" -> new RecoveryCommand(context).run(words);
-            case "snapshot" -> new SnapshotCommand(context).run(words);
-            case "version", "--version", "-version", "-v" -> new VersionCommand(context).run(words);
-            case "help", "--help", "-help", "-h" -> new HelpCommand(context).run(words);
+            case "recovery" -> CommandParser.run(context, new RecoveryCommand(context), words);
+            case "snapshot" -> CommandParser.run(context, new SnapshotCommand(context), words);
+            case "version", "--version", "-version", "-v" ->
+                CommandParser.run(context, new VersionCommand(context), words);
+            case "help", "--help", "-help", "-h" -> CommandParser.run(context, new HelpCommand(context), words);
             default -> throw usageError("unknown command '" + name + "'" + new HelpCommand(context).suggestion(name));
         };
     }

@@ -29,9 +29,6 @@ record PlanCommand(LauncherContext context) {
 
     /// @param words `run`'s arguments; `--json` is the launcher's if it is the first or the last of them
     int run(List<String> words) {
-        if (HelpCommand.isAskedFor(words)) {
-            return new HelpCommand(context).run(List.of("plan"));
-        }
         if (!words.isEmpty() && List.of(JSON, SHORT_JSON).contains(words.getFirst())) {
             return show(words.subList(1, words.size()), PlanCommand::json);
         }

@@ -1,6 +1,5 @@
 package consul.launcher.cli;
 
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.Product;
 import java.io.IOException;
@@ -24,10 +23,6 @@ final class VersionCommand implements Callable<Integer> {
 
     VersionCommand(LauncherContext context) {
         this.context = context;
-    }
-
-    int run(List<String> words) {
-        return CommandParser.run(context, this, words);
     }
 
     @Override

@@ -5,7 +5,6 @@ import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.host.process.RunningAgents;
@@ -47,10 +46,6 @@ public final class HealthCommand implements Callable<Integer> {
     public HealthCommand(LauncherContext context) {
         this.context = context;
         this.directory = context.settings().container().dataDirectory().value();
-    }
-
-    public int run(List<String> words) {
-        return CommandParser.run(context, this, words);
     }
 
     @Override

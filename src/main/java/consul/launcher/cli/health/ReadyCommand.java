@@ -3,7 +3,6 @@ package consul.launcher.cli.health;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
@@ -13,7 +12,6 @@ import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,10 +35,6 @@ public final class ReadyCommand implements Callable<Integer> {
 
     public ReadyCommand(LauncherContext context) {
         this.context = context;
-    }
-
-    public int run(List<String> words) {
-        return CommandParser.run(context, this, words);
     }
 
     @Override

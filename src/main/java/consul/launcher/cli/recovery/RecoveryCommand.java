@@ -1,12 +1,10 @@
 package consul.launcher.cli.recovery;
 
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.recovery.ApplyOrder;
 import consul.launcher.start.context.LauncherContext;
 import java.time.Duration;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -19,10 +17,6 @@ import picocli.CommandLine.TypeConversionException;
         customSynopsis = "consul-launcher recovery status, plan, or apply [--yes] [--accept-loss TIME] [HASH]",
         description = "Examine a lost quorum, and recover from it.")
 public record RecoveryCommand(LauncherContext context) {
-
-    public int run(List<String> words) {
-        return CommandParser.run(context, this, words);
-    }
 
     @Command(
             name = "status",

@@ -1,6 +1,5 @@
 package consul.launcher.cli.snapshot;
 
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -32,10 +31,6 @@ public record SnapshotCommand(LauncherContext context) {
     static final class Selection {
         @Parameters(arity = "0..1", paramLabel = "NAME", description = "A name from snapshot list. Default: latest.")
         String name = SnapshotAccess.LATEST;
-    }
-
-    public int run(List<String> words) {
-        return CommandParser.run(context, this, words);
     }
 
     @Command(

@@ -1,13 +1,11 @@
 package consul.launcher.cli.status;
 
-import consul.launcher.cli.terminal.CommandParser;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.time.Durations;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.status.ClusterStatus;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -41,10 +39,6 @@ public final class StatusCommand implements Callable<Integer> {
 
     public StatusCommand(LauncherContext context) {
         this.context = context;
-    }
-
-    public int run(List<String> words) {
-        return CommandParser.run(context, this, words);
     }
 
     @Override
