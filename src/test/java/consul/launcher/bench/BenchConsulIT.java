@@ -2,6 +2,7 @@ package consul.launcher.bench;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Needs({"dumb-init", "curl", Needs.NAMESPACES})
 final class BenchConsulIT {
 
     /// Gets the figures in the place of the checkout.

@@ -3,6 +3,7 @@ package consul.launcher.build;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A checkout as a new contributor has it.
+@Needs("git")
 final class CheckoutProcessIT {
 
     @TempDir

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// `bin/demo` and `bin/test` in a copy of the scripts, for a user without root on an Ubuntu that has only basic
 /// programs. A server on loopback has the releases, whose programs are scripts that record their arguments.
+@Needs({"curl", "wget"})
 final class SetupProcessIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -295,16 +297,15 @@ final class SetupProcessIT {
     }
 
     @Test
-    void saysFirstWhatNeedsRootAndLeavesOutOnlyTheTestsThatItNames() {
+    void saysFirstWhatNeedsRootAndWhichTestsAreSkipped() {
         String said = command("test", "--nightly").run(PATIENCE).stderr();
 
         String beforeFetching = said.substring(0, said.indexOf("fetching"));
         assertTrue(firstLine(said).contains("root"), said);
         assertTrue(beforeFetching.matches("(?s).*apt-get install [^\n]*dumb-init [^\n]*bind9-dnsutils.*"), said);
-        assertTrue(beforeFetching.contains("NOT RUN for want of bind9-dnsutils: ApplicationsPageFargateConsulIT"));
+        assertTrue(beforeFetching.contains("NOT RUN for want of bind9-dnsutils: the tests marked @Needs(\"dig\")"));
         assertTrue(beforeFetching.contains(": JDK 25, Maven, Consul, Prometheus, Terraform and tflint"), said);
-        assertTrue(calls().matches("(?s).*mvn [^\n]*excludes=[^ ]*ApplicationsPageFargateConsulIT.* verify\n"), said);
-        assertFalse(calls().contains("ApplicationsPageConsulIT"), calls());
+        assertFalse(said.contains("for want of curl"), said);
     }
 
     @Test
@@ -320,7 +321,6 @@ final class SetupProcessIT {
         command("test").with("CI", true).run(PATIENCE).exits(1);
 
         assertTrue(calls().contains("-Dcontract.root.required=true -Ddocker.required=true verify"), calls());
-        assertFalse(calls().contains("excludes"), calls());
     }
 
     private Command command(String script, String... arguments) {

@@ -3,6 +3,7 @@ package consul.launcher.cli;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.common.variable.Variable;
+import consul.launcher.contract.Needs;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A real Consul judges the flags of each variable, since only Consul knows its keys.
+@Needs(Needs.NAMESPACES)
 final class AgentVariablesConsulIT {
 
     @TempDir

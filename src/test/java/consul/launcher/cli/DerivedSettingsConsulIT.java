@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.contract.Needs;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.NetworkMode;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the launcher derives, against the user's own value for it and for its neighbours. A real Consul runs each row.
+@Needs({"curl", Needs.NAMESPACES})
 final class DerivedSettingsConsulIT {
 
     /// The columns:

@@ -3,6 +3,7 @@ package consul.launcher.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Laptop;
 import consul.launcher.testkit.Running;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A machine where the metadata service's address is silent. `bin/bench start` has the times.
+@Needs(Needs.NAMESPACES)
 final class LaptopProcessIT {
 
     private static final String TOKEN_REQUEST = "/latest/api/token";

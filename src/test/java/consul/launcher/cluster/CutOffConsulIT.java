@@ -2,6 +2,7 @@ package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.InstanceNetwork;
 import consul.launcher.testkit.InstanceNetwork.Traffic;
 import consul.launcher.testkit.IpStack;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// This class's [#main] plays it in a network namespace.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Needs({"nft", Needs.NAMESPACES})
 final class CutOffConsulIT {
 
     private static final String SUBNET = "127.0.142.";

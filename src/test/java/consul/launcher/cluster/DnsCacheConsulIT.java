@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Dns;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// A client with `CONSUL_STALE_LOOKUPS` answers no worse than one without the DNS cache.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Needs("curl")
 final class DnsCacheConsulIT extends WithSnapshots {
 
     private static final String RESTART = "restarting Consul";

@@ -2,6 +2,7 @@ package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Laptop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// takes a write without a person. [DropInSetup] explains the columns.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Needs(Needs.NAMESPACES)
 final class DropInConsulIT {
     /// The servers' addresses in an overlay network, whose interface doesn't have the default route.
     private static final String OVERLAY = " && ip link add eth1 type veth peer name far1 && ip link set far1 up"

@@ -3,6 +3,7 @@ package consul.launcher.cluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Ipv6Aws;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Which addresses and endpoints the launcher takes by a real kernel's routes. This class's [#main] runs one of its
 /// commands in a network namespace, with no variable for an endpoint. The drill's scenario `ipv6` has a whole cluster.
+@Needs({"nft", Needs.NAMESPACES})
 final class Ipv6ConsulIT {
 
     private static final String ADDRESS = "2001:db8::11";

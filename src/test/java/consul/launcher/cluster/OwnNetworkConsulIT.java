@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.ClusterSecrets;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Clusters that need interfaces, a port below 1024 or a hosts file of their own: this class's [#main] forms them in
 /// a network namespace.
+@Needs({"nft", Needs.NAMESPACES})
 final class OwnNetworkConsulIT {
 
     private static final LocalAgent.Spec CLIENT = LocalAgent.Spec.client("i-0cc00000000000014", "127.0.0.14");

@@ -2,6 +2,7 @@ package consul.launcher.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.NetworkInterfaces;
 import consul.launcher.testkit.Laptop;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Which interface of a container is in a second network, by a real kernel's routes. `eth0` leads to the host.
+@Needs(Needs.NAMESPACES)
 final class SecondNetworkProcessIT {
 
     private static final String TWO_INTERFACES = Laptop.SETUP

@@ -4,6 +4,7 @@ import static consul.launcher.testkit.Unchecked.io;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// An election with the templates' `raft_multiplier` on slow disks. Each vote takes several syncs, and a candidate
 /// that waits too briefly for them starts one election after another.
 @Tag("nightly")
+@Needs("strace")
 final class SlowDiskConsulIT {
 
     private static final Subnet SUBNET = Subnet.reserve();

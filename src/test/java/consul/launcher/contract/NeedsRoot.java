@@ -30,15 +30,16 @@ public @interface NeedsRoot {
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            if (isRoot()) {
-                return ConditionEvaluationResult.enabled("root");
-            }
+            return isRoot() ? ConditionEvaluationResult.enabled("root") : skipFor("root", context);
+        }
+
+        static ConditionEvaluationResult skipFor(String missing, ExtensionContext context) {
             if (Boolean.getBoolean("contract.root.required")) {
                 throw new IllegalStateException(
-                        context.getDisplayName() + " needs root, and contract.root.required is set");
+                        context.getDisplayName() + " needs " + missing + ", and contract.root.required is set");
             }
-            System.err.println("SKIPPED for want of root: " + context.getDisplayName());
-            return ConditionEvaluationResult.disabled("not root");
+            System.err.println("SKIPPED for want of " + missing + ": " + context.getDisplayName());
+            return ConditionEvaluationResult.disabled("needs " + missing);
         }
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The launcher on a terminal, as `docker run -it` has it: rules 24 and 25. The terminal is that of `script`, of
 /// util-linux, which types what it reads from its own stdin, here a pipe with a name.
+@Needs({"dumb-init", "script"})
 final class TerminalProcessIT extends WithScenario {
 
     private final Path keyboard = scenario.home().resolve("keyboard");

@@ -3,6 +3,7 @@ package consul.launcher.demo;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The program behind `bin/demo`, as a process.
 @Order(7)
 @Tag("slow")
+@Needs(Needs.NAMESPACES)
 final class DemoConsulIT {
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.RealConsul;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// what it has caused.
 @Tag("nightly")
 @Order(7)
+@Needs(Needs.NAMESPACES)
 final class RehearsalConsulIT {
 
     /// The server that `cause` damages.

@@ -2,6 +2,7 @@ package consul.launcher.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @NeedsRoot
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Needs("iptables")
 final class ResolverLoadConsulIT {
 
     private static final Path PROGRAMS = Path.of("src/test/resources/dns");

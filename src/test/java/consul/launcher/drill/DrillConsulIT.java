@@ -2,6 +2,7 @@ package consul.launcher.drill;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.drill.scenario.Replacement;
 import consul.launcher.drill.stage.Run;
 import consul.launcher.drill.stage.Scenario;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("nightly")
 @Order(2)
 @Execution(ExecutionMode.CONCURRENT)
+@Needs({"nft", Needs.NAMESPACES})
 final class DrillConsulIT {
 
     private static final Path LAUNCHER = Command.LAUNCHER.resolve("consul-launcher");

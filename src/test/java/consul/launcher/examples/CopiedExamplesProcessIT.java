@@ -2,6 +2,7 @@ package consul.launcher.examples;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Running;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `check-examples` on copies as people make them: edited by hand, incomplete, or misnamed.
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py", "npm"})
 final class CopiedExamplesProcessIT {
 
     @TempDir

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// What the containers of our own examples have, and `check-examples` doesn't demand of a user's copies.
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py", "npm"})
 final class ExampleContainersProcessIT {
 
     /// Those of the task definitions and of cluster.yaml, each with the name of its file.

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Running.Finished;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py", "npm"})
 final class ExamplesProcessIT {
 
     private static final Path EXAMPLES = Path.of("docs/examples");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What cluster.yaml creates for the values of its parameters `Acl`, `Tls` and `StandbyClient`.
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py", "npm"})
 final class SecureTemplateProcessIT {
 
     private static final String TEMPLATE = "docs/examples/cluster.yaml";

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.DocPage;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Needs("curl")
 final class ApplicationsPageConsulIT {
 
     private static final Subnet SUBNET = Subnet.reserve();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The Fargate task of docs/applications.md, in a cluster with ACLs and TLS.
 @Tag("slow")
+@Needs("dig")
 final class ApplicationsPageFargateConsulIT {
 
     private static final Subnet SUBNET = Subnet.reserve();

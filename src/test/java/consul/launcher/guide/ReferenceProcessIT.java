@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.cli.terminal.RealTerminal;
+import consul.launcher.contract.Needs;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.mockec2.Ec2Mock;
 import consul.launcher.mockec2.Options;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What docs/commands.md shows of `plan`, compared with the launcher.
+@Needs("script")
 final class ReferenceProcessIT {
 
     private static final Path REFERENCE = Path.of("docs/commands.md");

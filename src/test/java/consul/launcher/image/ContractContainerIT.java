@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.github.dockerjava.api.model.Capability;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import java.io.File;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 @NeedsImage
 @Tag("nightly")
 @Order(1)
+@Needs({"tini", "kill"})
 final class ContractContainerIT {
 
     private static final String PACKAGE = "consul.launcher.contract";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Alarm;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// The alarms of the module, beside those of `cluster.yaml`, which the drill raises.
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py"})
 final class AlarmsProcessIT {
 
     @Test

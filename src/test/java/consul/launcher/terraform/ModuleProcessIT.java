@@ -3,6 +3,7 @@ package consul.launcher.terraform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The module under Terraform's own checks.
 @Tag("slow")
+@Needs({"git", "python3"})
 final class ModuleProcessIT {
 
     @TempDir

@@ -2,6 +2,7 @@ package consul.launcher.terraform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// The rights, settings and protections of `cluster.yaml` beside those of the module.
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py"})
 final class TemplateDifferencesProcessIT {
 
     private static final Path MEANT = Path.of("src/test/resources/template-differences.txt");

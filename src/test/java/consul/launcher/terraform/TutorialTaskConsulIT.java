@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Dns;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// all the time, as it does when another task takes it over. Each test gives the service a name of its own.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Needs({"dumb-init", "curl"})
 final class TutorialTaskConsulIT {
 
     private static final Subnet SUBNET = Subnet.reserve();

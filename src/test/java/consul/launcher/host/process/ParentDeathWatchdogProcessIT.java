@@ -3,6 +3,7 @@ package consul.launcher.host.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// What becomes of a child whose launcher dies. The launcher is this test, which closes the watchdog's pipe.
+@Needs("python3")
 final class ParentDeathWatchdogProcessIT {
 
     private static final long SELF = ProcessHandle.current().pid();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.contract.Needs;
 import consul.launcher.testkit.Alarm;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// A protection that fails on a running server: the log, `status`, `doctor` and the template's alarms agree.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Needs({"botocore.py", "yaml.py"})
 final class FaultsConsulIT {
 
     private static final String INSTANCE = "i-0a47000000000000a";
