@@ -37,11 +37,7 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     public static TargetAgent find(LauncherContext context) {
-        return find(context.settings(), context.proc());
-    }
-
-    static TargetAgent find(Settings settings, Path proc) {
-        return new TargetAgent(settings, proc, search(settings, proc));
+        return new TargetAgent(context.settings(), context.proc(), search(context.settings(), context.proc()));
     }
 
     /// The settings of Consul's API, with the token read from its file.

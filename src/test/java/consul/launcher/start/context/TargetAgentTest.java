@@ -3,8 +3,8 @@ package consul.launcher.start.context;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import consul.launcher.cli.CommandLine;
 import consul.launcher.common.settings.ConsulApiSettings;
-import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,9 +25,9 @@ final class TargetAgentTest {
     private Path directory;
 
     private Path foundDataDirectory() {
-        Map<String, String> variables =
-                Map.of("CONSUL_DATA_DIR", directory.resolve("configured").toString());
-        return TargetAgent.find(Settings.read(new Environment(variables)), directory.resolve("proc"))
+        var command = new CommandLine();
+        command.variables.put("CONSUL_DATA_DIR", directory.resolve("configured").toString());
+        return TargetAgent.find(command.context(directory.resolve("proc"), directory.resolve("etc"), ""))
                 .dataDirectory();
     }
 
