@@ -88,12 +88,12 @@ final class FirstJoinTaskTest {
     }
 
     @Test
-    void asksOnlyItsAgentOnceAMinuteIfTheTokenIsRefused() {
+    void asksOnlyItsAgentLessAndLessOftenIfTheTokenIsRefused() {
         client.members = List.of();
 
         run(0);
 
-        assertEquals(3, client.asked("/v1/agent/members"));
+        assertEquals(6, client.asked("/v1/agent/members"));
         assertEquals(List.of(), searchSeconds);
     }
 }
