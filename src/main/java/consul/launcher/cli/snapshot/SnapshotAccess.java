@@ -75,8 +75,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     ConsulClient agent() {
         ConsulApiSettings settings = TargetAgent.apiSettings(context.settings());
         try {
-            return new ConsulClient(
-                    TargetAgent.onlyApi(settings, TargetAgent.find(context).arguments()), settings, TIMEOUT);
+            return new ConsulClient(TargetAgent.find(context).onlyApi(settings), settings, TIMEOUT);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.CONFIGURATION, String.valueOf(e.getMessage()));
         }

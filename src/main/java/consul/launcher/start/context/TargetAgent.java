@@ -61,13 +61,12 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
 
     /// The agent's API for a command that replaces the whole state of a cluster. Refuses to choose among several
     /// agents.
-    public static Address onlyApi(ConsulApiSettings settings, List<List<String>> agents) {
-        if (settings.address().isEmpty() && agents.size() > 1) {
-            throw new LaunchException(
-                    LaunchException.FAILED,
-                    agents.size() + " agents run here: set CONSUL_HTTP_ADDR to the address of the one that is meant");
+    public Address onlyApi(ConsulApiSettings api) {
+        if (api.address().isEmpty() && candidates.size() > 1) {
+            String remedy = "set CONSUL_HTTP_ADDR to the address of the one that is meant";
+            throw new LaunchException(LaunchException.FAILED, candidates.size() + " agents run here: " + remedy);
         }
-        return ApiLocator.api(settings, agents);
+        return ApiLocator.api(api, arguments());
     }
 
     /// The arguments of each agent that the command may refer to.
@@ -102,16 +101,15 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
         return processes.stream().anyMatch(process -> DiskWait.lasts(process, time));
     }
 
-    /// Leaves out a Consul if its launcher and this command both set `CONSUL_DATA_DIR`, and to different paths.
     private List<Path> killed() {
+        return RunningAgents.ending(proc).stream().filter(this::mayBeMeant).toList();
+    }
+
+    /// False if the launcher of that Consul and this command both set `CONSUL_DATA_DIR`, and to different paths.
+    private boolean mayBeMeant(Path process) {
         Optional<Path> own = settings.environment().value(Variables.CONSUL_DATA_DIR);
-        return RunningAgents.ending(proc).stream()
-                .filter(process -> {
-                    Optional<Path> its =
-                            RunningAgents.environmentOfParent(process).value(Variables.CONSUL_DATA_DIR);
-                    return own.isEmpty() || its.isEmpty() || own.equals(its);
-                })
-                .toList();
+        Optional<Path> its = RunningAgents.environmentOfParent(process).value(Variables.CONSUL_DATA_DIR);
+        return own.isEmpty() || its.isEmpty() || own.equals(its);
     }
 
     /// The data directory of the agent that the command refers to, if a launcher keeps its files there. Returns

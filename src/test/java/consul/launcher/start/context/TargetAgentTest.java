@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.host.process.RunningAgents.Agent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,14 +110,21 @@ final class TargetAgentTest {
 
     @Test
     void choosesNoAgentWhoseClusterIsReplacedWhereSeveralRun() {
-        List<List<String>> two = List.of(List.of("-client=10.0.0.1"), List.of("-client=10.0.0.2"));
+        TargetAgent one = agentsAt("10.0.0.1");
+        TargetAgent two = agentsAt("10.0.0.1", "10.0.0.2");
         ConsulApiSettings none = ConsulApiSettings.from(new Environment(Map.of()));
         ConsulApiSettings given = ConsulApiSettings.from(new Environment(Map.of("CONSUL_HTTP_ADDR", "10.0.0.2:8500")));
 
-        assertThrows(LaunchException.class, () -> TargetAgent.onlyApi(none, two));
-        assertEquals("http://10.0.0.2:8500", TargetAgent.onlyApi(given, two).toString());
-        assertEquals(
-                "http://10.0.0.1:8500",
-                TargetAgent.onlyApi(none, two.subList(0, 1)).toString());
+        assertThrows(LaunchException.class, () -> two.onlyApi(none));
+        assertEquals("http://10.0.0.2:8500", two.onlyApi(given).toString());
+        assertEquals("http://10.0.0.1:8500", one.onlyApi(none).toString());
+    }
+
+    private TargetAgent agentsAt(String... addresses) {
+        List<Agent> agents = Stream.of(addresses)
+                .map(address -> new Agent(directory, List.of("-client=" + address), List.of()))
+                .toList();
+        return new TargetAgent(
+                new CommandLine().context(directory, directory, "").settings(), directory, agents);
     }
 }
