@@ -41,7 +41,7 @@ final class AgentAccessPoll {
     private final ConsulClient agent;
     private final Consumer<Observation> observations;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
 
     private int foreignAnswers;
     private Phase phase;

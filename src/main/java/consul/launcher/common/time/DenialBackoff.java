@@ -4,31 +4,33 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The pause of a poll whose request was denied. Consul logs each use of a token that it doesn't know, so the pause
 /// grows: it is twice as long as the denials have lasted. It has a limit, since the token may be created later.
 public final class DenialBackoff {
 
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    public static final Duration USUAL_LIMIT = Duration.ofMinutes(5);
 
-    private @Nullable Instant firstDenial;
+    private final Duration limit;
+    private Instant firstDenial = Instant.MAX;
     private Instant end = Instant.MIN;
+
+    public DenialBackoff(Duration limit) {
+        this.limit = limit;
+    }
 
     public boolean isPaused(Instant now) {
         return now.isBefore(end);
     }
 
     public void denied(Instant now) {
-        if (firstDenial == null) {
-            firstDenial = now;
-        }
+        firstDenial = Collections.min(List.of(firstDenial, now));
         Duration pause = Duration.between(firstDenial, now).multipliedBy(2);
-        end = now.plus(Collections.min(List.of(pause, LONGEST)));
+        end = now.plus(Collections.min(List.of(pause, limit)));
     }
 
     public void reset() {
-        firstDenial = null;
+        firstDenial = Instant.MAX;
         end = Instant.MIN;
     }
 }

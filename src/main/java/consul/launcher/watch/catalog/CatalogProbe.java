@@ -77,7 +77,7 @@ public final class CatalogProbe {
     private final class WithToken {
 
         private final CatalogClient client;
-        private final DenialBackoff backoff = new DenialBackoff();
+        private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
 
         /// Of the last observation. The agent's description is large, and is read again only if something differs.
         private Optional<LocalNode> known = Optional.empty();

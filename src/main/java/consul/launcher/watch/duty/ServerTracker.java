@@ -24,7 +24,7 @@ final class ServerTracker {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final Duration LEADERLESS_INTERVAL = Duration.ofSeconds(2);
 
-    /// A denial is logged only if it lasts this long.
+    /// The longest pause after a denial, short since a recovery needs the servers. A shorter denial isn't logged.
     private static final Duration DENIAL_PATIENCE = Duration.ofMinutes(1);
 
     /// The catalog shows what gossip can miss: a server that has moved to another instance and kept its address.
@@ -34,7 +34,7 @@ final class ServerTracker {
     private final Agents agents;
     private final InstantSource clock;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DENIAL_PATIENCE);
 
     private Timed<Servers> servers;
     private boolean hadLeader;

@@ -25,7 +25,7 @@ public final class FormationPoll {
 
     private final Supplier<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> probe;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
     private Optional<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> pending = Optional.empty();
     private Timed<Optional<FormationCause>> seen;
     private Instant lastLook;

@@ -18,7 +18,7 @@ public final class RaftLogStallPoll {
     private final RaftLogStallProbe probe;
     private final Predicate<Instant> hasDiskStalledSince;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
 
     private Instant due;
 

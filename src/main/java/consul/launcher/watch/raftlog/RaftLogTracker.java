@@ -31,7 +31,9 @@ public final class RaftLogTracker {
     private final LauncherFiles files;
     private final InstantSource clock;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff();
+
+    /// Has a short limit, since a recovery counts each pause as time whose writes may be lost.
+    private final DenialBackoff backoff = new DenialBackoff(Duration.ofMinutes(2));
 
     private RaftLogCompleteness completeness;
     private boolean hasDiverged;

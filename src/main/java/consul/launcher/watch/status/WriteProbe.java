@@ -60,7 +60,7 @@ public final class WriteProbe {
     private final Duration patience;
     private final Duration pause;
     private final InstantSource clock;
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
 
     private WriteResult lastForbidden = UNKNOWN_TOKEN;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class DenialBackoffTest {
 
-    private final DenialBackoff backoff = new DenialBackoff();
+    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
 
     @Test
     void pausesLongerAndLongerButNeverForMoreThanFiveMinutes() {

@@ -93,7 +93,7 @@ final class FirstJoinTaskTest {
 
         run(0);
 
-        assertEquals(6, client.asked("/v1/agent/members"));
+        assertEquals(7, client.asked("/v1/agent/members"));
         assertEquals(List.of(), searchSeconds);
     }
 }

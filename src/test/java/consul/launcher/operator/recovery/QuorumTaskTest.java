@@ -180,7 +180,7 @@ final class QuorumTaskTest {
             launcher.poll(withLeader);
         }
 
-        assertEquals(11, it.askedSelf, "in ten minutes, by the launcher and by its operator");
+        assertEquals(14, it.askedSelf, "in ten minutes, by the launcher and by its operator");
     }
 
     @Test

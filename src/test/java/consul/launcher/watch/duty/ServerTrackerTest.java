@@ -103,8 +103,21 @@ final class ServerTrackerTest {
             pollAfter(1, NO_LEADER);
         }
 
-        assertEquals(6, agent.asked(MEMBERS));
+        assertEquals(7, agent.asked(MEMBERS));
         assertEquals(1, log.count("can't be asked for its members"));
+    }
+
+    @Test
+    void asksAgainWithinAMinuteHoweverLongTheTokenWasRefused() {
+        agent.denied.add(MEMBERS);
+        for (int i = 0; i < 300; i++) {
+            pollAfter(1, NO_LEADER);
+        }
+        long asked = agent.asked(MEMBERS);
+
+        pollAfter(60, NO_LEADER);
+
+        assertEquals(asked + 1, agent.asked(MEMBERS));
     }
 
     private ServerTracker tracker(AgentRole role, Duty... duties) {
