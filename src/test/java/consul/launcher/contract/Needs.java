@@ -1,7 +1,6 @@
 package consul.launcher.contract;
 
-import static consul.launcher.testkit.Unchecked.io;
-
+import consul.launcher.testkit.Command;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -47,9 +46,7 @@ public @interface Needs {
         /// Asks as `bin/test` does, so that it announces the same tests.
         private static boolean isAvailable(String need) {
             String question = need.equals(NAMESPACES) ? "bin/lib/apart true" : ". bin/lib/common.sh; has " + need;
-            ProcessBuilder shell =
-                    new ProcessBuilder("bash", "-c", question).redirectError(ProcessBuilder.Redirect.DISCARD);
-            return io(() -> shell.start().onExit().join().exitValue() == 0);
+            return Command.of("bash", "-c", question).run().exitCode() == 0;
         }
     }
 }
