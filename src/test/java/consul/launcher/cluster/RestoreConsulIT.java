@@ -36,6 +36,8 @@ final class RestoreConsulIT extends WithSnapshots {
         client.awaitLog("healthy: the agent works");
         lose(lost, "stop");
         LocalCluster.until("the client to notice the loss", () -> !client.isReady());
+        // The lost cluster's first start can have left the same line.
+        int logged = client.log().length();
 
         try (Running waiting = asApplication(client, "wait", "--timeout", "10m").start()) {
             LocalAgent server = startServer(2);
@@ -43,7 +45,8 @@ final class RestoreConsulIT extends WithSnapshots {
             server.awaitLog("created the token of CONSUL_ACL_DEFAULT_TOKEN");
             join(client, server);
             LocalCluster.until(
-                    client::logTail, () -> !waiting.isAlive() || client.log().contains(UNSETTLED));
+                    client::logTail,
+                    () -> !waiting.isAlive() || client.log().substring(logged).contains(UNSETTLED));
 
             assertTrue(waiting.isAlive(), "the application was started before the restore");
             String why = asApplication(client, "ready").run().exits(1).stdout();
