@@ -24,7 +24,8 @@ final class ServerTracker {
     private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final Duration LEADERLESS_INTERVAL = Duration.ofSeconds(2);
 
-    /// The longest pause after a denial, short since a recovery needs the servers. A shorter denial isn't logged.
+    /// How long a denial counts as passing, as it does while ACLs are set up. Only a longer one is logged.
+    /// It is also the longest pause between tries, since a recovery needs the list of servers.
     private static final Duration DENIAL_PATIENCE = Duration.ofMinutes(1);
 
     /// The catalog shows what gossip can miss: a server that has moved to another instance and kept its address.
