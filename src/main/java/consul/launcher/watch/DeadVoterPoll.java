@@ -65,6 +65,6 @@ final class DeadVoterPoll {
         log.warn("no leader can be elected with only " + alive + " of " + voters.size() + " voters alive; missing: "
                 + String.join(", ", missing) + ". Keep this server's data. The leader returns with the missing servers,"
                 + " or by a quorum recovery: see 'consul-launcher recovery status'"
-                + " and \"No leader: what to do\" in " + Docs.page("recovery.md"));
+                + " and " + Docs.runbook("no-leader"));
     }
 }

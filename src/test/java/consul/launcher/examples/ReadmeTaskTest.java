@@ -7,33 +7,31 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares the README's task definition with the example that the drills play for the README's figures.
+/// Compares the README's task definition with the example that it recommends for production.
 final class ReadmeTaskTest {
 
     private final JsonNode copied =
             container(Unchecked.read(Path.of("README.md")).replaceFirst("(?s).*?```json\n(.*?)```.*", "$1"));
-    private final JsonNode measured = container(Unchecked.read(Path.of("docs/examples/server-task.json")));
+    private final JsonNode example = container(Unchecked.read(Path.of("docs/examples/server-task.json")));
 
     @Test
-    void hasTheVariablesBehindTheFigures() {
-        Map<String, String> expected = variables(measured);
-        // The README's text says when to set this one.
-        expected.remove("CONSUL_AUTOSCALING_GROUP");
-        // That is the default.
-        expected.remove("CONSUL_QUORUM_RECOVERY", "advise");
+    void hasTheExamplesVariablesThatFormAClusterAndProtectItsData() {
+        Map<String, String> expected = variables(example);
+        expected.keySet().retainAll(Set.of("BOOTSTRAP_EXPECT", "TAG_KEY", "TAG_VALUE", "CONSUL_AUTOSCALING_GROUP"));
 
         assertEquals(expected, variables(copied));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/stopTimeout", "/ulimits", "/healthCheck/interval", "/healthCheck/retries"})
-    void hasTheLimitsBehindTheFigures(String member) {
-        assertEquals(measured.requiredAt(member), copied.at(member));
+    @ValueSource(strings = {"/mountPoints", "/healthCheck/interval", "/healthCheck/retries"})
+    void hasTheExamplesVolumeAndHealthCheck(String member) {
+        assertEquals(example.requiredAt(member), copied.at(member));
     }
 
     private static JsonNode container(String task) {

@@ -28,6 +28,7 @@ final class ReleasedLinksTest {
                 "recovery.md#no-leader-what-to-do",
                 "recovery.md#the-first-bootstrap",
                 "recovery.md#without-a-launcher",
+                "reference.md#memory-limits",
                 "rotation.md#the-certificate",
                 "runbook.md#a-service-is-missing-or-wont-go-away",
                 "runbook.md#another-cluster",
@@ -48,6 +49,12 @@ final class ReleasedLinksTest {
                 "runbook.md#waiting",
                 "secrets.md#the-launchers-token",
                 "snapshots.md#the-raft-index",
+                "troubleshooting.md#a-service-is-missing-or-wont-go-away",
+                "troubleshooting.md#another-cluster",
+                "troubleshooting.md#damaged-data",
+                "troubleshooting.md#data-that-ends-with-the-container",
+                "troubleshooting.md#several-servers-in-bootstrap-mode",
+                "troubleshooting.md#two-raft-logs",
                 "upgrade.md#with-cloudformation"
             })
     void exists(String link) {
@@ -58,7 +65,13 @@ final class ReleasedLinksTest {
     @CsvSource({
         "acl.md, rotation.md",
         "guide.md, secrets.md#the-launchers-token",
-        "reference.md, guide.md#servers-on-fargate"
+        "recovery.md, runbook.md#no-leader",
+        "reference.md, guide.md#servers-on-fargate",
+        "reference.md, limits.md#small-memory",
+        "runbook.md, troubleshooting.md#a-service-is-missing-or-wont-go-away",
+        "runbook.md, troubleshooting.md#another-cluster",
+        "runbook.md, troubleshooting.md#damaged-data",
+        "runbook.md, troubleshooting.md#two-raft-logs"
     })
     void leadsToATopicThatIsOnAnotherPage(String named, String topic) {
         assertTrue(Links.of(Path.of("docs", named)).anyMatch(topic::equals));

@@ -22,7 +22,7 @@ public record DataDamage(Path data) {
 
     /// Consul's files that must not be empty, each with its remedy.
     private static final Map<String, String> NEVER_EMPTY = new TreeMap<>(Map.of(
-            "node-id", "on a client, delete it; on a server, see " + Docs.runbook("damaged-data"),
+            "node-id", "on a client, delete it; on a server, see " + Docs.troubleshooting("damaged-data"),
             "serf/local.keyring", NEW_KEYRING,
             "serf/remote.keyring", NEW_KEYRING));
 
@@ -43,7 +43,8 @@ public record DataDamage(Path data) {
         for (String name : RAFT_STORES) {
             Path store = data.resolve(name);
             if (BoltFile.isDamaged(store)) {
-                String remedy = "replace this server if the others have a leader; see " + Docs.runbook("damaged-data");
+                String remedy =
+                        "replace this server if the others have a leader; see " + Docs.troubleshooting("damaged-data");
                 problems.add(new Problem(store + " is damaged, so Consul won't start", remedy));
             }
         }

@@ -151,7 +151,7 @@ record AgentExam(
     }
 
     private void checkForeignServers(ForeignServers foreign) {
-        String runbook = "see " + Docs.runbook("another-cluster");
+        String runbook = "see " + Docs.troubleshooting("another-cluster");
         Optional<String> found = foreign.describe();
         if (found.isPresent()) {
             report.problem("servers", found.get(), runbook);

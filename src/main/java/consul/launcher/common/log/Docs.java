@@ -24,4 +24,8 @@ public final class Docs {
     public static String runbook(String section) {
         return page("runbook.md") + "#" + section;
     }
+
+    public static String troubleshooting(String section) {
+        return page("troubleshooting.md") + "#" + section;
+    }
 }

@@ -117,7 +117,7 @@ public final class Variables {
     public static final Variable<Duration> CONSUL_STOP_TIMEOUT = declare(
                     "CONSUL_STOP_TIMEOUT", ValueTypes.TIMEOUT, Part.CONTAINER)
             .byDefault("25s")
-            .meaning("the longest time that Consul has [to end](stopping.md) after a stop signal")
+            .meaning("the longest time that Consul has [to exit](stopping.md) after a stop signal")
             .remedy("give seconds, such as 25s, fewer than the container has")
             .ifWrong("a Consul that doesn't stop is left to the container's runtime")
             .addTo(ALL);
@@ -513,7 +513,7 @@ public final class Variables {
 
     public static final Variable<Path> TMPDIR = declare("TMPDIR", ValueType.PATH, Part.SNAPSHOT)
             .byDefault("/tmp")
-            .meaning("directory for temporary files of the `snapshot` commands")
+            .meaning("directory for the temporary files of snapshots and restores")
             .addTo(ALL);
 
     // ---- Lifecycle hooks

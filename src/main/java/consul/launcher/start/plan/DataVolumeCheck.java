@@ -25,7 +25,7 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
         if (hasVolume && mount.filter(Mount::isContainerRoot).isPresent()) {
             return Optional.of("the data directory " + data + " lies beside the volume " + VOLUME + ", so this server's"
                     + " data ends with the container: save a snapshot, and then make " + VOLUME + " the data directory;"
-                    + " see " + Docs.runbook(SECTION));
+                    + " see " + Docs.troubleshooting(SECTION));
         }
         if (!bootstrapsAlone || !endsWithTask(mount)) {
             return Optional.empty();
@@ -33,7 +33,8 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
         String volume = isFargate() ? "an EFS volume" : "a volume";
         return Optional.of("this server's data in " + data + " ends with the container, and it bootstraps a cluster by"
                 + " itself. If it is the only server, each deployment starts empty: save a snapshot, and then mount "
-                + volume + " there, or run three servers with BOOTSTRAP_EXPECT=3; see " + Docs.runbook(SECTION));
+                + volume + " there, or run three servers with BOOTSTRAP_EXPECT=3; see "
+                + Docs.troubleshooting(SECTION));
     }
 
     private boolean endsWithTask(Optional<Mount> mount) {

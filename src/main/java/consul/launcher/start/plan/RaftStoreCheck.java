@@ -65,7 +65,7 @@ record RaftStoreCheck(ConfiguredAgent agent, CommandRunner runner, LaunchProblem
     }
 
     private void refuse(String what, String remedy) {
-        var problem = new Problem(what, remedy + "; see " + Docs.runbook("two-raft-logs"));
+        var problem = new Problem(what, remedy + "; see " + Docs.troubleshooting("two-raft-logs"));
         problems.add(LaunchProblem.Kind.CONTAINER, List.of(problem));
     }
 }

@@ -39,7 +39,7 @@ record Difference(Kind kind, String id) {
         Problem detail = describe(first, shortened(ids), seen);
         return Optional.of(new Problem(
                 "the catalog doesn't match this agent: the node " + seen.node().name() + " " + detail.what(),
-                detail.remedy() + "; see " + Docs.runbook("a-service-is-missing-or-wont-go-away")));
+                detail.remedy() + "; see " + Docs.troubleshooting("a-service-is-missing-or-wont-go-away")));
     }
 
     private static Problem describe(Kind kind, String ids, CatalogObservation seen) {

@@ -56,7 +56,7 @@ public record FormationRule(FormationFacts facts) {
                 "the servers " + names(inMode) + " are all in bootstrap mode (-bootstrap, or -bootstrap-expect=1), so"
                         + " each has formed a cluster with its own data",
                 "save the data of each with 'consul snapshot save -stale FILE', and find out whose you need; then see "
-                        + Docs.runbook("several-servers-in-bootstrap-mode")));
+                        + Docs.troubleshooting("several-servers-in-bootstrap-mode")));
     }
 
     private Optional<FormationCause> noServer() {

@@ -231,7 +231,7 @@ final class DoctorConsulIT {
 
             assertNotEquals(0, again.process().await().exitCode());
             again.awaitLog(store + " is damaged");
-            awaitDoctor(cluster, again, "runbook.md#damaged-data");
+            awaitDoctor(cluster, again, "troubleshooting.md#damaged-data");
             assertArrayEquals(damaged, Files.readAllBytes(store));
         }
     }

@@ -96,7 +96,7 @@ final class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"node-id, runbook.md#damaged-data", "serf/local.keyring, delete it"})
+    @CsvSource({"node-id, troubleshooting.md#damaged-data", "serf/local.keyring, delete it"})
     void namesAFileOfConsulThatAPowerLossHasEmptied(String name, String remedy) throws IOException {
         Files.createDirectory(home.resolve("data/serf"));
         Files.createFile(home.resolve("data").resolve(name));
