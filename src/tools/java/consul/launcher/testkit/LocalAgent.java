@@ -334,7 +334,8 @@ public final class LocalAgent {
             try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
                     ? connection.getInputStream()
                     : connection.getErrorStream()) {
-                return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+                // An error without a body has no stream, such as the answer for a missing key.
+                return Optional.of(body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (IOException e) {
             return Optional.empty();
