@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Recovery among servers whose node names aren't the ids of their instances.
@@ -146,6 +147,32 @@ final class NodeNamesTest {
         it.lose();
 
         assertBlocked(it.launcher(), "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void recoversAfterARestartAtWhichGossipStillShowsADeadServerAlive() {
+        InProcessLauncher restarted = restartWhileGossipShowsAlive("c", 10);
+
+        assertRecovers(restarted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"d, 10", "c, 90"})
+    void provesNoServerDeadThatIsAliveAfterARestartAtANewAddressOrForLong(String at, int seconds) {
+        InProcessLauncher restarted = restartWhileGossipShowsAlive(at, seconds);
+
+        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
+    /// The quorum is lost, and the survivor's new launcher sees `c` alive in gossip before it fails.
+    private InProcessLauncher restartWhileGossipShowsAlive(String at, int seconds) {
+        it.calm(launcher);
+        it.lose();
+        gossip("c", instance("c"), at);
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, seconds);
+        it.fail("c");
+        return restarted;
     }
 
     @Test
