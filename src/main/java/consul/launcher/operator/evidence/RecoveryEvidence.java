@@ -17,6 +17,7 @@ import consul.launcher.operator.cluster.LocalAgentAnswers;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.operator.ledger.ServerInstances;
+import consul.launcher.operator.ledger.StaleGossip;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,7 +119,8 @@ public final class RecoveryEvidence {
         self.ifPresent(allAnswers::add);
 
         RecoveryLedger known = ledger.get().observe(seen.ec2(), seen.instanceId());
-        known = instances.learn(known, servers, allAnswers, catalog);
+        List<Member> sighted = instances.withoutStale(servers, new StaleGossip(known, allAnswers, seen.at()));
+        known = instances.learn(known, sighted, allAnswers, catalog);
         Optional<Instances> listed = Ec2Answers.trusted(seen.ec2().byId(), seen.instanceId());
         if (listed.isPresent()) {
             known = ServerInstances.forgetMereNames(known, servers, allAnswers, listed.get());

@@ -1,7 +1,6 @@
 package consul.launcher.operator.ledger;
 
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out which instance each server runs on, for the ledger. Gossip has no node metadata, so the sources are, in
@@ -39,6 +37,13 @@ public final class ServerInstances {
         memory.lastSeen().forEach(this::remember);
     }
 
+    /// The members without those whose first sighting may be stale. A later round shows if they failed or moved.
+    public List<Member> withoutStale(List<Member> members, StaleGossip gossip) {
+        return members.stream()
+                .filter(member -> lastSighting(member) != null || !gossip.mayExplain(member))
+                .toList();
+    }
+
     /// Returns the ledger with what this round shows.
     ///
     /// @param reports of the agents that were asked, the local agent's among them
@@ -54,9 +59,6 @@ public final class ServerInstances {
             String raftId = member.id().orElse("");
             boolean confirmed = true;
             if (answers.from(member).isEmpty()) {
-                if (mayBeStaleGossip(member, names.of(raftId), ledger, reports)) {
-                    continue;
-                }
                 confirmed = wasConfirmed(member);
                 if (mayHaveMoved(member, names.of(raftId), ledger)) {
                     // This is no instance id, so nothing proves the server dead until its new instance is known.
@@ -88,29 +90,6 @@ public final class ServerInstances {
         if (names.of(raftId).isEmpty() || isNewInstanceId) {
             names.add(raftId, member.name());
         }
-    }
-
-    /// Whether a server is first seen alive at its old address while its death is being proven. An agent that
-    /// has just started takes its members from others, which may not have noticed the death yet. A later round
-    /// shows whether the server has failed or moved.
-    private boolean mayBeStaleGossip(
-            Member member, Set<String> instances, RecoveryLedger ledger, List<AgentReport> reports) {
-        if (lastSighting(member) != null || !member.isLiveServer()) {
-            return false;
-        }
-        boolean areTerminated = instances.stream().allMatch(ledger::wasTerminated);
-        boolean lacksProof = instances.stream().map(ledger::proof).anyMatch(Optional::isEmpty);
-        return areTerminated && lacksProof && hasConfiguredAddress(member, reports);
-    }
-
-    /// Whether the raft configurations know a server at its address in gossip, and at no other.
-    private static boolean hasConfiguredAddress(Member member, List<AgentReport> reports) {
-        Set<String> addresses = reports.stream()
-                .flatMap(report -> report.raft().configuration().stream())
-                .filter(server -> member.id().equals(Optional.of(server.id())))
-                .map(RaftServer::address)
-                .collect(Collectors.toSet());
-        return addresses.equals(Set.of(member.raftAddress()));
     }
 
     /// Whether a server has a new address, or is alive again although its known instances are terminated.

@@ -4,6 +4,7 @@ import static consul.launcher.operator.recovery.Scene.address;
 import static consul.launcher.operator.recovery.Scene.id;
 import static consul.launcher.operator.recovery.Scene.instance;
 import static consul.launcher.operator.recovery.Scene.server;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.operator.ledger.LedgerFile;
@@ -162,6 +164,39 @@ final class NodeNamesTest {
         InProcessLauncher restarted = restartWhileGossipShowsAlive(at, seconds);
 
         assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void provesNoServerDeadThatIsAliveAfterARestartForAsLongAsEc2IsDown() {
+        it.calm(launcher);
+        it.lose();
+        gossip("c", instance("c"), "c");
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 15);
+        it.failure = Optional.of(new AwsFailure(AwsFailure.Kind.UNREACHABLE, "down", "down"));
+        it.poll(restarted, 600);
+        it.fail("c");
+        it.failure = Optional.empty();
+
+        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void provesNoServerDeadThatIsAliveAfterARestartUnderALeader() {
+        it.calm(launcher);
+        it.fail("c");
+        it.instances.put(instance("c"), State.TERMINATED);
+        assertTrue(it.pollUntil(launcher, () -> hasSeenTerminated("c")), it.said::toString);
+        gossip("c", instance("c"), "c");
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 1800);
+        it.lose();
+
+        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
+    private boolean hasSeenTerminated(String letter) {
+        return assertDoesNotThrow(() -> LedgerFile.read(it.files)).wasTerminated(instance(letter));
     }
 
     /// The quorum is lost, and the survivor's new launcher sees `c` alive in gossip before it fails.
