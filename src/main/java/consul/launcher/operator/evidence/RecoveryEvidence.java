@@ -42,6 +42,7 @@ public final class RecoveryEvidence {
     public final ServerInstances instances = new ServerInstances();
     public final LeaderSightings sightings = new LeaderSightings();
 
+    private final StaleGossip staleGossip = new StaleGossip();
     private final RecoverySettings settings;
     private final ClusterObserver observer;
     private final LauncherFiles files;
@@ -119,8 +120,9 @@ public final class RecoveryEvidence {
         self.ifPresent(allAnswers::add);
 
         RecoveryLedger known = ledger.get().observe(seen.ec2(), seen.instanceId());
-        List<Member> sighted = instances.withoutStale(servers, new StaleGossip(known, allAnswers, seen.at()));
-        known = instances.learn(known, sighted, allAnswers, catalog);
+        staleGossip.doubt(instances.unseen(servers), allAnswers, known);
+        known = instances.learn(known, servers, allAnswers, catalog);
+        known = staleGossip.settle(known, servers, seen.at());
         Optional<Instances> listed = Ec2Answers.trusted(seen.ec2().byId(), seen.instanceId());
         if (listed.isPresent()) {
             known = ServerInstances.forgetMereNames(known, servers, allAnswers, listed.get());

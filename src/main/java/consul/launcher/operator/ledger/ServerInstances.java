@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out which instance each server runs on, for the ledger. Gossip has no node metadata, so the sources are, in
@@ -37,10 +38,11 @@ public final class ServerInstances {
         memory.lastSeen().forEach(this::remember);
     }
 
-    /// The members without those whose first sighting may be stale. A later round shows if they failed or moved.
-    public List<Member> withoutStale(List<Member> members, StaleGossip gossip) {
+    /// The members whose raft id no earlier round has shown.
+    public List<Member> unseen(List<Member> members) {
+        Set<String> seen = lastSeen.keySet().stream().map(Node::raftId).collect(Collectors.toSet());
         return members.stream()
-                .filter(member -> lastSighting(member) != null || !gossip.mayExplain(member))
+                .filter(member -> !seen.contains(member.id().orElse("")))
                 .toList();
     }
 
@@ -61,8 +63,7 @@ public final class ServerInstances {
             if (answers.from(member).isEmpty()) {
                 confirmed = wasConfirmed(member);
                 if (mayHaveMoved(member, names.of(raftId), ledger)) {
-                    // This is no instance id, so nothing proves the server dead until its new instance is known.
-                    names.add(raftId, member.name() + " at " + member.address());
+                    names.add(raftId, unknownInstanceOf(member));
                     confirmed = false;
                 }
                 if (!confirmed || !InstanceNames.areInstances(names.of(raftId))) {
@@ -73,6 +74,11 @@ public final class ServerInstances {
         }
         reports.forEach(report -> names.locate(report.raftId(), report.name()));
         return names.putInto(ledger);
+    }
+
+    /// The entry for a moved server. It is no instance id, so nothing proves the server dead until that is known.
+    static String unknownInstanceOf(Member member) {
+        return member.name() + " at " + member.address();
     }
 
     /// Learns the instance of a server that doesn't answer from the catalog, or else from its node name.

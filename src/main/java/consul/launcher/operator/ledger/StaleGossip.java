@@ -4,40 +4,77 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.AgentReport;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Whether gossip may show a dead server alive. An agent that has just started takes its members from others, which
-/// may not have noticed a death yet. Such a server looks like one whose volume has moved, which blocks a recovery.
-///
-/// @param reports of the agents that were asked, the local agent's among them
-public record StaleGossip(RecoveryLedger ledger, List<AgentReport> reports, Instant now) {
+/// Takes back a move that was only stale gossip. An agent that has just started takes its members from others, which
+/// may not have noticed a death yet. [ServerInstances] records such a server as moved, which blocks a recovery. The
+/// record goes only if the server is seen to fail in time, so any gap in the watch leaves it in place.
+public final class StaleGossip {
 
-    /// True only without a leader: a leader writes a moved server's new address into the configuration.
-    boolean mayExplain(Member member) {
-        boolean hasLeader = reports.stream().anyMatch(report -> !report.leader().isEmpty());
-        boolean answers = new AnswerIndex(reports).from(member).isPresent();
-        if (hasLeader || answers || !member.isLiveServer()) {
-            return false;
+    /// A server that gossip showed alive, and the time by which it must have failed if that was stale.
+    private record Doubt(Member member, Instant until) {}
+
+    private final List<Doubt> doubts = new ArrayList<>();
+
+    /// Doubts the servers that look alive at their old address, although their instance has just been terminated.
+    /// With a leader that address says nothing, since the leader writes a new one into the configuration.
+    ///
+    /// @param unseen the servers that this launcher sees for the first time
+    /// @param ledger without what this round's gossip shows
+    public void doubt(List<Member> unseen, List<AgentReport> reports, RecoveryLedger ledger) {
+        if (reports.stream().anyMatch(report -> !report.leader().isEmpty())) {
+            return;
         }
-        return wasJustTerminated(member) && hasConfiguredAddress(member);
+        for (Member member : unseen) {
+            if (member.isLiveServer() && hasConfiguredAddress(member, reports)) {
+                provableAt(member, ledger).ifPresent(until -> doubts.add(new Doubt(member, until)));
+            }
+        }
     }
 
-    /// Limited by the clock and not by the proof of death, which an outage of EC2 delays without end.
-    private boolean wasJustTerminated(Member member) {
+    /// Returns the ledger without the move of each doubted server that has failed in time.
+    public RecoveryLedger settle(RecoveryLedger ledger, List<Member> members, Instant now) {
+        doubts.removeIf(doubt -> !now.isBefore(doubt.until()));
+        List<Doubt> stale = doubts.stream()
+                .filter(doubt -> hasFailed(doubt.member(), members))
+                .toList();
+        doubts.removeAll(stale);
+        InstanceNames names = new InstanceNames(ledger);
+        for (Doubt doubt : stale) {
+            String move = ServerInstances.unknownInstanceOf(doubt.member());
+            names.removeIf(doubt.member().id().orElse(""), move::equals);
+        }
+        return names.putInto(ledger);
+    }
+
+    private static boolean hasFailed(Member before, List<Member> members) {
+        List<Member> sameId = members.stream()
+                .filter(member -> member.id().equals(before.id()))
+                .toList();
+        return !sameId.isEmpty() && sameId.stream().noneMatch(Member::isLiveServer);
+    }
+
+    /// When EC2 can first prove a server dead. Empty if it has already, or if an instance isn't terminated.
+    private static Optional<Instant> provableAt(Member member, RecoveryLedger ledger) {
         Set<String> instances = ledger.namesOf(member.id().orElse(""));
         if (!instances.stream().allMatch(ledger::wasTerminated)) {
-            return false;
+            return Optional.empty();
         }
         return instances.stream()
                 .map(ledger.seen()::get)
-                .anyMatch(first -> first != null && now.isBefore(first.plus(DeathProof.SPACING)));
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .map(first -> first.plus(DeathProof.SPACING));
     }
 
     /// Whether the raft configurations know a server at its address in gossip, and at no other.
-    private boolean hasConfiguredAddress(Member member) {
+    private static boolean hasConfiguredAddress(Member member, List<AgentReport> reports) {
         Set<String> addresses = reports.stream()
                 .flatMap(report -> report.raft().configuration().stream())
                 .filter(server -> member.id().equals(Optional.of(server.id())))

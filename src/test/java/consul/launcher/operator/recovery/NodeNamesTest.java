@@ -156,6 +156,7 @@ final class NodeNamesTest {
         InProcessLauncher restarted = restartWhileGossipShowsAlive("c", 10);
 
         assertRecovers(restarted);
+        assertFalse(it.said.has("never told"), it.said::toString);
     }
 
     @ParameterizedTest
@@ -193,6 +194,27 @@ final class NodeNamesTest {
         it.lose();
 
         assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void provesNoServerDeadThatWasAliveAfterARestartAndFailedUnwatched() {
+        InProcessLauncher restarted = restartWhileGossipShowsAlive("c", 10);
+        restarted.kill();
+        it.pass(Duration.ofMinutes(5));
+
+        assertBlocked(it.launcher(), "a voter never told which EC2 instance it runs on");
+    }
+
+    @Test
+    void provesNoServerDeadThatCameBackUnderANewName() {
+        it.calm(launcher);
+        it.lose();
+        assertTrue(it.pollUntil(launcher, () -> hasSeenTerminated("c")), it.said::toString);
+        gossip("c", "host-c", "c");
+        it.poll(launcher, 15);
+        it.fail("c");
+
+        assertBlocked(launcher, "a voter never told which EC2 instance it runs on");
     }
 
     private boolean hasSeenTerminated(String letter) {
