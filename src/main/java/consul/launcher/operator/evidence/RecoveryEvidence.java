@@ -120,7 +120,7 @@ public final class RecoveryEvidence {
         self.ifPresent(allAnswers::add);
 
         RecoveryLedger known = ledger.get().observe(seen.ec2(), seen.instanceId());
-        staleGossip.doubt(instances.unseen(servers), allAnswers, known);
+        staleGossip.doubt(instances.unseen(servers), allAnswers, seen.refusals(), known);
         known = instances.learn(known, servers, allAnswers, catalog);
         known = staleGossip.settle(known, servers, seen.at());
         Optional<Instances> listed = Ec2Answers.trusted(seen.ec2().byId(), seen.instanceId());

@@ -3,6 +3,7 @@ package consul.launcher.operator.ledger;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.operator.cluster.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 
 /// Takes back a move that was only stale gossip. An agent that has just started takes its members from others, which
 /// may not have noticed a death yet. [ServerInstances] records such a server as moved, which blocks a recovery. The
-/// record goes only if the server is seen to fail in time, so any gap in the watch leaves it in place.
+/// record stays unless this operator sees the server fail in time.
 public final class StaleGossip {
 
     /// A server that gossip showed alive, and the time by which it must have failed if that was stale.
@@ -22,13 +23,15 @@ public final class StaleGossip {
 
     private final List<Doubt> doubts = new ArrayList<>();
 
-    /// Doubts the servers that look alive at their old address, although their instance has just been terminated.
-    /// With a leader that address says nothing, since the leader writes a new one into the configuration.
+    /// Doubts the servers that look alive at their configured address, although their instance has just been
+    /// terminated. A leader or a refusal ends all doubts, since either may come from such a server.
     ///
     /// @param unseen the servers that this launcher sees for the first time
     /// @param ledger without what this round's gossip shows
-    public void doubt(List<Member> unseen, List<AgentReport> reports, RecoveryLedger ledger) {
-        if (reports.stream().anyMatch(report -> !report.leader().isEmpty())) {
+    public void doubt(List<Member> unseen, List<AgentReport> reports, List<Refusal> refusals, RecoveryLedger ledger) {
+        boolean hasLeader = reports.stream().anyMatch(report -> !report.leader().isEmpty());
+        if (hasLeader || !refusals.isEmpty()) {
+            doubts.clear();
             return;
         }
         for (Member member : unseen) {
@@ -53,11 +56,13 @@ public final class StaleGossip {
         return names.putInto(ledger);
     }
 
+    /// False for a server with two names, since a new name is a sign of a move.
     private static boolean hasFailed(Member before, List<Member> members) {
-        List<Member> sameId = members.stream()
+        List<Member.Status> statuses = members.stream()
                 .filter(member -> member.id().equals(before.id()))
+                .map(Member::status)
                 .toList();
-        return !sameId.isEmpty() && sameId.stream().noneMatch(Member::isLiveServer);
+        return statuses.equals(List.of(Member.Status.FAILED));
     }
 
     /// When EC2 can first prove a server dead. Empty if it has already, or if an instance isn't terminated.

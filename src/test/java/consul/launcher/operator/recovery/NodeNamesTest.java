@@ -217,6 +217,25 @@ final class NodeNamesTest {
         assertBlocked(launcher, "a voter never told which EC2 instance it runs on");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"refuses the token", "has a second name"})
+    void provesNoServerDeadThatShowsAnotherSignOfLifeAfterARestart(String sign) {
+        it.calm(launcher);
+        it.lose();
+        if (sign.equals("refuses the token")) {
+            gossip("c", instance("c"), "c");
+            it.refusals.put("c", "agent = \"read\"");
+        } else {
+            it.members.add(Scene.member("host-c", id("c"), address("c"), Member.Status.ALIVE));
+        }
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 10);
+        it.fail("c");
+        it.refusals.clear();
+
+        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
     private boolean hasSeenTerminated(String letter) {
         return assertDoesNotThrow(() -> LedgerFile.read(it.files)).wasTerminated(instance(letter));
     }
