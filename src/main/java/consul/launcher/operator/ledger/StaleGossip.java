@@ -24,7 +24,7 @@ public final class StaleGossip {
     private final List<Doubt> doubts = new ArrayList<>();
 
     /// Doubts the servers that look alive at their configured address, although their instance has just been
-    /// terminated. A leader or a refusal ends all doubts, since either may come from such a server.
+    /// terminated. A leader or a refusal in this round ends all doubts, since it may come from such a server.
     ///
     /// @param unseen the servers that this launcher sees for the first time
     /// @param ledger without what this round's gossip shows
@@ -42,12 +42,13 @@ public final class StaleGossip {
     }
 
     /// Returns the ledger without the move of each doubted server that has failed in time.
+    /// Any change in gossip ends the doubt.
     public RecoveryLedger settle(RecoveryLedger ledger, List<Member> members, Instant now) {
         doubts.removeIf(doubt -> !now.isBefore(doubt.until()));
         List<Doubt> stale = doubts.stream()
-                .filter(doubt -> hasFailed(doubt.member(), members))
+                .filter(doubt -> isShown(doubt.member(), Member.Status.FAILED, members))
                 .toList();
-        doubts.removeAll(stale);
+        doubts.removeIf(doubt -> !isShown(doubt.member(), Member.Status.ALIVE, members));
         InstanceNames names = new InstanceNames(ledger);
         for (Doubt doubt : stale) {
             String move = ServerInstances.unknownInstanceOf(doubt.member());
@@ -56,13 +57,13 @@ public final class StaleGossip {
         return names.putInto(ledger);
     }
 
-    /// False for a server with two names, since a new name is a sign of a move.
-    private static boolean hasFailed(Member before, List<Member> members) {
-        List<Member.Status> statuses = members.stream()
+    /// Whether gossip shows a server with this status, and under no other name or address than before.
+    private static boolean isShown(Member before, Member.Status status, List<Member> members) {
+        List<Member> sameId = members.stream()
                 .filter(member -> member.id().equals(before.id()))
-                .map(Member::status)
                 .toList();
-        return statuses.equals(List.of(Member.Status.FAILED));
+        return sameId.equals(
+                List.of(new Member(before.name(), before.address(), before.port(), status, before.tags())));
     }
 
     /// When EC2 can first prove a server dead. Empty if it has already, or if an instance isn't terminated.

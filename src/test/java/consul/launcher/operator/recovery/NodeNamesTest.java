@@ -236,6 +236,22 @@ final class NodeNamesTest {
         assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
     }
 
+    @Test
+    void provesNoServerDeadThatLeavesAndComesBackAfterARestart() {
+        it.calm(launcher);
+        it.lose();
+        gossip("c", instance("c"), "c");
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 10);
+        it.members.set(it.members.size() - 1, Scene.member(instance("c"), id("c"), address("c"), Member.Status.LEFT));
+        it.poll(restarted, 6);
+        gossip("c", instance("c"), "c");
+        it.poll(restarted, 6);
+        it.fail("c");
+
+        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+    }
+
     private boolean hasSeenTerminated(String letter) {
         return assertDoesNotThrow(() -> LedgerFile.read(it.files)).wasTerminated(instance(letter));
     }
