@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +57,7 @@ abstract class WithSnapshots {
         return cluster.start(LocalAgent.Spec.client(instance(number), subnet.address(number)), ofClient);
     }
 
-    private static String instance(int number) {
+    static String instance(int number) {
         return "i-0a80000000000000" + number;
     }
 
@@ -92,6 +94,13 @@ abstract class WithSnapshots {
 
     static boolean has(LocalAgent agent, String key) {
         return agent.get("/v1/kv/" + key).isPresent();
+    }
+
+    /// What `ready` prints, if it fails with this text.
+    Optional<String> whyNotReady(LocalAgent agent, String text) {
+        return Optional.of(cluster.ask(agent, "ready"))
+                .filter(ready -> ready.exitCode() == 1 && ready.stdout().contains(text))
+                .map(Running.Finished::stdout);
     }
 
     /// Waits until the catalog shows the check of `consul-snapshot` so, at this server and no other.

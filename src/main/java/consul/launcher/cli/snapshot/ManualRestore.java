@@ -2,6 +2,7 @@ package consul.launcher.cli.snapshot;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.command.ForeignText;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.operator.archive.SnapshotArchive;
@@ -10,6 +11,7 @@ import consul.launcher.operator.restore.ConfigReplication;
 import consul.launcher.operator.restore.IndexHistory;
 import consul.launcher.operator.restore.PreparedSnapshot;
 import consul.launcher.operator.snapshot.ConsulAnswers;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
@@ -39,9 +41,13 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             if (content == Content.PREPARED) {
                 context.print("Every session ends, and with it every lock.\n");
             }
+            boolean ownsStore = announceOwner(agent);
             // Before the question, so that the user sees the warnings in time.
             PreparedSnapshot prepared = switch (content) {
-                case PREPARED -> prepare(snapshot, agent, copy.file(), changed.file());
+                case PREPARED -> {
+                    long index = indexes().nextIndex(snapshot.name(), agent, ownsStore);
+                    yield PreparedSnapshot.of(snapshot.name(), copy.file(), changed.file(), index, context.log());
+                }
                 case AS_STORED -> PreparedSnapshot.asItIs(copy.file());
             };
             if (!prepared.file().equals(copy.file())) {
@@ -53,21 +59,50 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
                 context.print(undo.announcement());
                 confirm("Type the datacenter's name to go on: ", datacenter);
                 // After the question, so that the copy has what was written while it was open.
-                saveOrConfirmAgain(undo, archive.size(), datacenter);
+                saveOrConfirmAgain(undo, archive.size(), mayWrite(agent), datacenter);
             }
+            // Before the restore, which may replace the token.
+            boolean mayWrite = mayWrite(agent);
             upload(agent, prepared.file());
-            prepared.raisedIndex().ifPresent(indexes()::noteRestore);
+            if (mayWrite) {
+                prepared.raisedIndex().ifPresent(indexes()::noteRestore);
+            }
             context.print(prepared.changes() + "\n");
         }
         context.print("restored " + snapshot.name() + "\n");
         new ConfigReplication(agent, context.log()).adviseRestart();
     }
 
-    private void saveOrConfirmAgain(UndoCopy undo, long restoredBytes, String datacenter) {
+    /// Says whose snapshot this is, unless it is this cluster's, and returns whether it is. A failure stops no restore.
+    private boolean announceOwner(ConsulClient agent) {
+        String whose;
         try {
-            StoredSnapshot saved = undo.save(restoredBytes);
-            context.print("saved the state that the restore replaces. To get it back, run:\n"
-                    + "consul-launcher snapshot restore " + saved.name() + "\n");
+            if (access.ownership(agent).namesThisCluster()) {
+                return true;
+            }
+            whose = StoreOwner.read(access.store())
+                    .map(owner ->
+                            "is another cluster's, with the servers " + ForeignText.ofName(owner.describeServers()))
+                    .orElse("may be another cluster's");
+        } catch (SnapshotException e) {
+            whose = "may be another cluster's";
+        }
+        context.print("The snapshot " + whose + ". Its ACL tokens and its certificate authority come along.\n");
+        return false;
+    }
+
+    /// False if that can't be found out.
+    private boolean mayWrite(ConsulClient agent) {
+        try {
+            return access.ownership(agent).mayWrite();
+        } catch (SnapshotException e) {
+            return false;
+        }
+    }
+
+    private void saveOrConfirmAgain(UndoCopy undo, long restoredBytes, boolean mayWrite, String datacenter) {
+        try {
+            context.print(mayWrite ? undo.saveInStore(restoredBytes) : undo.saveLocally(restoredBytes));
         } catch (SnapshotException e) {
             context.print("The present state can't be saved: " + UrlMasker.inText(e.getMessage()) + "\n");
             confirm("The restore then can't be undone. Type the datacenter's name again to go on: ", datacenter);
@@ -79,12 +114,6 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             throw new LaunchException(
                     LaunchException.FAILED, "nothing was changed: type the datacenter's name, or confirm with --yes");
         }
-    }
-
-    private PreparedSnapshot prepare(StoredSnapshot snapshot, ConsulClient agent, Path verified, Path copy)
-            throws SnapshotException {
-        long index = indexes().nextIndex(snapshot.name(), agent);
-        return PreparedSnapshot.of(snapshot.name(), verified, copy, index, context.log());
     }
 
     private IndexHistory indexes() {

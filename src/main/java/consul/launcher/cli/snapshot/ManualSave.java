@@ -2,7 +2,6 @@ package consul.launcher.cli.snapshot;
 
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.operator.archive.SnapshotException;
-import consul.launcher.operator.schedule.StoreOwnership;
 import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -18,7 +17,7 @@ record ManualSave(LauncherContext context, SnapshotAccess access) {
         // List the store first, so that the leader doesn't take a snapshot that can't be stored.
         List<StoredSnapshot> all = new ArrayList<>(store.list());
         ConsulClient agent = access.agent();
-        new StoreOwnership(agent, store, context.clock(), context.log()).take();
+        access.ownership(agent).take(all);
 
         ProgressLine progress = new ProgressLine(context);
         SnapshotSaver saver = access.saver(agent, progress);

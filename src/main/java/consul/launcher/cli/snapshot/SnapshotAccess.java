@@ -7,6 +7,8 @@ import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.schedule.StoreOwnership;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotSaver;
 import consul.launcher.operator.store.SnapshotStore;
@@ -81,12 +83,21 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
         }
     }
 
+    StoreOwnership ownership(ConsulClient agent) {
+        return new StoreOwnership(agent, store, context.settings(), ec2(), context.clock(), context.log());
+    }
+
+    private Ec2Client ec2() {
+        return new Ec2Client(
+                context.settings(), context::region, problem -> context.log().warn(problem.line()));
+    }
+
     SnapshotSaver saver(ConsulClient agent, TransferProgress progress) {
         int retain = context.settings().snapshot().retain();
         return new SnapshotSaver(agent, store, retain, temporaryDirectory(), context.clock(), progress);
     }
 
-    private Path temporaryDirectory() {
+    Path temporaryDirectory() {
         return context.settings().environment().valueOrDefault(Variables.TMPDIR);
     }
 

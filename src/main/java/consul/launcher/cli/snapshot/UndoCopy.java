@@ -3,12 +3,19 @@ package consul.launcher.cli.snapshot;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.common.variable.Variable;
+import consul.launcher.host.process.ExecCommand;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotDownload.Source;
 import consul.launcher.operator.snapshot.UnwrittenSnapshot;
+import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -45,13 +52,53 @@ record UndoCopy(
         return "The present state is saved first.\n";
     }
 
+    /// Saves the copy in the store, and returns what to tell the user.
+    ///
     /// @param restoredBytes the size of the state that is to be restored
-    StoredSnapshot save(long restoredBytes) throws SnapshotException {
+    String saveInStore(long restoredBytes) throws SnapshotException {
+        StoredSnapshot saved = save(access, restoredBytes);
+        String url = environment().get(Variables.CONSUL_SNAPSHOT_URL.name()).orElseThrow();
+        return "saved the state that the restore replaces. " + howToUndo(url, saved);
+    }
+
+    /// As [#saveInStore], beside a store that this cluster must not change. The copy gets a store of its own.
+    String saveLocally(long restoredBytes) throws SnapshotException {
+        Path directory = ScratchDirectory.lastingDirectory(access.temporaryDirectory());
+        try {
+            StoredSnapshot saved = save(new SnapshotAccess(context, new FileSnapshotStore(directory)), restoredBytes);
+            return "saved the state that the restore replaces in " + directory + ", since the store isn't this"
+                    + " cluster's. That directory may end with this container. "
+                    + howToUndo("file://" + directory, saved);
+        } catch (SnapshotException e) {
+            directory.toFile().delete();
+            throw e;
+        }
+    }
+
+    /// The command names the store and the agent, since their variables may be set for this command only.
+    private String howToUndo(String url, StoredSnapshot saved) {
+        String agentsAddress = environment()
+                .get(Variables.CONSUL_HTTP_ADDR.name())
+                .map(address -> assignment(Variables.CONSUL_HTTP_ADDR, address))
+                .orElse("");
+        return "To get it back, run:\nenv " + assignment(Variables.CONSUL_SNAPSHOT_URL, url) + agentsAddress
+                + "consul-launcher snapshot restore " + saved.name() + "\n";
+    }
+
+    private static String assignment(Variable<?> variable, String value) {
+        return variable.name() + "=" + ExecCommand.quoted(value) + " ";
+    }
+
+    private Environment environment() {
+        return context.settings().environment();
+    }
+
+    private StoredSnapshot save(SnapshotAccess into, long restoredBytes) throws SnapshotException {
         requireRoom(restoredBytes);
         Source source = awaitSource();
         ProgressLine progress = new ProgressLine(context);
         try {
-            return access.saver(agent, progress).saveAsReplaced(source);
+            return into.saver(agent, progress).saveAsReplaced(source);
         } catch (SnapshotException e) {
             throw UnwrittenSnapshot.isLeftBy(e) ? withRemedy(e) : e;
         } finally {

@@ -17,9 +17,6 @@ import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
-import consul.launcher.host.metadata.Identity;
-import consul.launcher.host.metadata.IdentityField;
-import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
@@ -186,13 +183,7 @@ final class StatusSurvey {
         if (!new FailSafe(settings).allowsAws()) {
             return AwsFailure.incomplete("EC2 wasn't asked");
         }
-        return new Ec2Client(settings, this::identity, _ -> {}).tagged(EC2_LIMIT);
-    }
-
-    private Identity identity() {
-        IdentityLookup.Result result =
-                context.metadata().find(settings.metadata().tryingOnce(), Set.of(IdentityField.REGION));
-        return result instanceof IdentityLookup.Found(Identity found) ? found : Identity.unknown();
+        return new Ec2Client(settings, context::region, _ -> {}).tagged(EC2_LIMIT);
     }
 
     private static Clients clients(List<Member> members) {

@@ -56,7 +56,7 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
     }
 
     /// In single quotes nothing is special but the single quote itself.
-    private static String quoted(String word) {
+    public static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -34,10 +34,14 @@ public record AliveServers(Agents agents) {
         String raftId = server.id().orElse(server.name());
         AgentReport report = reports.get(raftId);
         if (report != null) {
-            return new StoreOwner.Server(raftId, report.name(), emptySince(report));
+            return describe(report);
         }
         String instance = agents.registeredInstance(server).orElse(server.name());
-        return new StoreOwner.Server(raftId, instance, Optional.empty());
+        return new StoreOwner.Server(raftId, instance, server.raftAddress(), Optional.empty());
+    }
+
+    static StoreOwner.Server describe(AgentReport server) {
+        return new StoreOwner.Server(server.raftId(), server.name(), server.address(), emptySince(server));
     }
 
     /// When the server's raft directory was empty, according to its node metadata; empty if that has no such time.

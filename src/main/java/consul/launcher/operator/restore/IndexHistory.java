@@ -3,13 +3,11 @@ package consul.launcher.operator.restore;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftStats;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.Log;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.RestoreIndex.Reached;
 import consul.launcher.operator.restore.RestoreIndex.Target;
-import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -34,8 +32,10 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
     private static final Pattern NOTE = Pattern.compile("([0-9]{1,18}) (\\S+)\\s*");
 
     /// The index for a restore into an agent's cluster. Warns if it needs more than 32 bits.
-    public long nextIndex(SnapshotName snapshot, ConsulClient agent) throws SnapshotException {
-        return nextIndex(snapshot, new Target(currentIndex(agent), ownsStore(agent)));
+    ///
+    /// @param ownsStore whether the store's snapshots were taken of that very cluster
+    public long nextIndex(SnapshotName snapshot, ConsulClient agent, boolean ownsStore) throws SnapshotException {
+        return nextIndex(snapshot, new Target(currentIndex(agent), ownsStore));
     }
 
     long nextIndex(SnapshotName snapshot, Target target) throws SnapshotException {
@@ -87,16 +87,5 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
         return own.map(RaftStats::lastIndex)
                 .or(() -> agent.lastIndexOfServers().toOptional())
                 .orElse(0L);
-    }
-
-    /// False if that can't be found out, which only makes the index higher.
-    private boolean ownsStore(ConsulClient agent) {
-        try {
-            Optional<String> id = new ClusterIds(new StateClient(agent)).read(StateClient.CLUSTER_ID);
-            Optional<String> owner = ClusterMarker.ownerOf(store).map(ClusterMarker::id);
-            return id.isPresent() && id.equals(owner);
-        } catch (SnapshotException e) {
-            return false;
-        }
     }
 }

@@ -12,9 +12,7 @@ import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.LocalAgentAnswers;
-import consul.launcher.operator.restore.RestorePolicy.Action;
 import consul.launcher.operator.restore.RestorePolicy.Restore;
-import consul.launcher.operator.restore.RestorePolicy.StartNew;
 import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.store.ClusterMarker;
@@ -89,21 +87,14 @@ public record LostClusterRestore(
         // First, since this key keeps the servers unready if the store or the disk fails.
         String newClusterId = cluster.newClusterId();
         List<StoredSnapshot> snapshots = store.list();
-        if (isAutomatic() && hasOwnDatacenter(snapshots)) {
-            claim(newClusterId);
+        if (snapshots.isEmpty()) {
+            return startNew(newClusterId);
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(settings.environment())) {
             return decideAndAct(new Attempt(newClusterId, snapshots, new HashSet<>(), scratch));
         } finally {
             cluster.unlock(newClusterId);
         }
-    }
-
-    /// Only such a store is claimed: a claim in another datacenter's store would block that datacenter's restore.
-    private boolean hasOwnDatacenter(List<StoredSnapshot> snapshots) throws SnapshotException {
-        AgentReport self = ConsulAnswers.value(observer.agents().self(), "who it is");
-        return snapshots.stream()
-                .anyMatch(each -> each.name().datacenter().equals(self.agent().datacenter()));
     }
 
     private void claim(String newClusterId) throws IOException {
@@ -114,12 +105,16 @@ public record LostClusterRestore(
     }
 
     private Result decideAndAct(Attempt attempt) throws IOException, InterruptedException {
-        Instant claimsComplete = clock.instant().plus(CLAIM_PAUSE);
+        Instant claimsComplete = clock.instant();
         Path file = attempt.scratch().newFile();
-        Decision<Action> decision;
+        Decision<Restore> decision;
         Optional<Download> download;
         do {
             decision = RestorePolicy.decide(gatherFacts(attempt));
+            if (isAutomatic() && RestorePolicy.mayClaim(decision)) {
+                claim(attempt.newClusterId());
+                claimsComplete = clock.instant().plus(CLAIM_PAUSE);
+            }
             if (!(decision instanceof Decision.Do(Restore(StoredSnapshot snapshot)))) {
                 return endWithoutRestore(decision, attempt.newClusterId());
             }
@@ -133,7 +128,7 @@ public record LostClusterRestore(
         // Decide again: the download took time, and another cluster may have written its claim.
         sleepUntil(claimsComplete);
         RestoreFacts facts = gatherFacts(attempt);
-        Decision<Action> confirmation = RestorePolicy.decide(facts);
+        Decision<Restore> confirmation = RestorePolicy.decide(facts);
         if (!confirmation.equals(decision)) {
             return endWithoutRestore(confirmation, attempt.newClusterId());
         }
@@ -149,7 +144,7 @@ public record LostClusterRestore(
             locked = cluster.lock(attempt.newClusterId());
         }
         RestoreFacts.Store stored = new RestoreFacts.Store(
-                attempt.snapshots(), attempt.damaged(), ClusterMarker.ownerOf(store), ClusterMarker.claimsIn(store));
+                attempt.snapshots(), attempt.damaged(), StoreOwner.read(store), ClusterMarker.claimsIn(store));
         ClusterFacts observed = poll(stored.namedServers());
         Optional<String> id = cluster.id();
         // Last, since it is what a restore would overwrite.
@@ -219,26 +214,26 @@ public record LostClusterRestore(
         prepared.raisedIndex().ifPresent(indexes()::noteRestore);
         log.info(prepared.changes());
         // A snapshot contains its cluster's id, unless another tool took the snapshot.
-        Optional<ClusterMarker> owner = ClusterMarker.ownerOf(store);
+        Optional<ClusterMarker> owner = StoreOwner.read(store).map(StoreOwner::marker);
         cluster.assignId(owner.map(ClusterMarker::id).orElse(newClusterId));
         cluster.audit("restored " + download.name());
         return Result.restored(download.name());
     }
 
-    private Result endWithoutRestore(Decision<Action> decision, String newClusterId) throws IOException {
+    private Result endWithoutRestore(Decision<Restore> decision, String newClusterId) throws IOException {
         return switch (decision) {
-            case Decision.Nothing<Action> _ -> Result.done("");
-            case Decision.Wait<Action> wait -> Result.pending(wait.why());
-            case Decision.Blocked<Action> blocked -> endBlocked(blocked, newClusterId);
-            case Decision.Do(StartNew _) -> startNew(newClusterId);
-            case Decision.Do(Restore _) ->
+            case Decision.Nothing<Restore> _ -> Result.done("");
+            case Decision.Wait<Restore> wait -> Result.pending(wait.why());
+            case Decision.Blocked<Restore> blocked -> endBlocked(blocked, newClusterId);
+            case Decision.Do<Restore> _ ->
                 Result.pending("the newest snapshot has changed: the restore is tried again");
         };
     }
 
-    private Result endBlocked(Decision.Blocked<Action> blocked, String newClusterId) throws IOException {
+    private Result endBlocked(Decision.Blocked<Restore> blocked, String newClusterId) throws IOException {
         String line = blocked.line("restore");
-        if (blocked.isBlockedBy(RestoreObstacle.OWN_DATA)) {
+        boolean holdsApplicationsBack = isAutomatic() && cluster.wasNeverReady();
+        if (blocked.isBlockedBy(RestoreObstacle.OWN_DATA) && !holdsApplicationsBack) {
             // The cluster is in use, and will never be empty again.
             cluster.assignId(newClusterId);
             return Result.done(line);

@@ -11,6 +11,7 @@ import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,14 +43,14 @@ record RestoreFacts(
 
     /// What the store holds.
     ///
-    /// @param snapshots the newest first
+    /// @param snapshots the newest first; at least one
     /// @param damaged those that were read and can't be verified
     /// @param owner the cluster whose snapshots these are
     /// @param claims the clusters that want to restore one of them
     record Store(
             List<StoredSnapshot> snapshots,
             Set<SnapshotName> damaged,
-            Optional<ClusterMarker> owner,
+            Optional<StoreOwner> owner,
             List<ClusterMarker> claims) {
 
         SnapshotName newest() {
@@ -59,7 +60,7 @@ record RestoreFacts(
         /// The servers of the owner and of all claims.
         Set<String> namedServers() {
             Set<String> named = new HashSet<>();
-            owner.ifPresent(marker -> named.addAll(marker.servers()));
+            owner.ifPresent(cluster -> named.addAll(cluster.marker().servers()));
             claims.forEach(marker -> named.addAll(marker.servers()));
             return named;
         }

@@ -25,7 +25,7 @@ final class RestoreIndex {
     /// The cluster into which a snapshot is restored.
     ///
     /// @param index 0 if it isn't known
-    /// @param ownsStore whether it has the id of the cluster that took the snapshots
+    /// @param ownsStore whether it is the cluster that took the snapshots
     record Target(long index, boolean ownsStore) {}
 
     private RestoreIndex() {}

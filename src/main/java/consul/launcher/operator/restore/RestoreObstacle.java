@@ -43,10 +43,10 @@ public record RestoreObstacle(String what, String nextStep) implements Obstacle 
                     + " the newest snapshot was taken",
             "check {}; if its data directory has nothing that you need, " + RESTORE_LATEST);
     static final RestoreObstacle RUNNING_CLUSTER = new RestoreObstacle(
-            "another cluster may still add to these snapshots: the newest is recent, and its servers {} aren't all"
-                    + " terminated",
-            "give each cluster a CONSUL_SNAPSHOT_URL of its own; if that cluster is lost, terminate its instances,"
-                    + " or wait for two intervals");
+            "another cluster may still add to these snapshots: nothing shows that its servers ({}) are lost",
+            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, wait until EC2 shows its"
+                    + " instances terminated, or " + RESTORE_LATEST);
+
     static final RestoreObstacle CONTESTED = new RestoreObstacle(
             "another new cluster wants to restore the same snapshots: {}",
             "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own");

@@ -6,7 +6,9 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Answers;
+import consul.launcher.operator.snapshot.SnapshotPolicy;
 import consul.launcher.operator.store.ClusterMarker;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.operator.task.Decision;
 import java.time.Duration;
@@ -28,12 +30,7 @@ final class RestorePolicy {
 
     private static final Set<State> MAY_COME_BACK = Set.of(State.STOPPED, State.STOPPING, State.SHUTTING_DOWN);
 
-    sealed interface Action {}
-
-    /// There is no lost cluster, so this one keeps its own state.
-    record StartNew() implements Action {}
-
-    record Restore(StoredSnapshot snapshot) implements Action {}
+    record Restore(StoredSnapshot snapshot) {}
 
     /// What must hold before a restore, in the order in which it is checked.
     enum Guard {
@@ -45,10 +42,10 @@ final class RestorePolicy {
         NO_DATA,
         /// Every instance that could hold the lost data has answered or is terminated.
         ALL_ANSWER,
+        /// The cluster that took the snapshots is lost.
+        LOST,
         /// All servers belong to this cluster, and none belonged to the lost one.
         ALL_NEW,
-        /// No running cluster adds snapshots to the store.
-        LOST,
         /// No other new cluster is about to restore the same snapshots.
         UNCONTESTED,
         /// No other operator of this cluster is restoring.
@@ -65,18 +62,15 @@ final class RestorePolicy {
         this.terminated = facts.terminatedInstances();
     }
 
-    static Decision<Action> decide(RestoreFacts facts) {
+    static Decision<Restore> decide(RestoreFacts facts) {
         return decide(facts, EnumSet.allOf(Guard.class));
     }
 
     /// @param guards tests leave one out, to show that it is needed
-    static Decision<Action> decide(RestoreFacts facts, Set<Guard> guards) {
+    static Decision<Restore> decide(RestoreFacts facts, Set<Guard> guards) {
         RestorePolicy policy = new RestorePolicy(facts);
-        if (facts.store().snapshots().isEmpty()) {
-            return policy.checkNoId().orElse(new Decision.Do<>(new StartNew()));
-        }
         for (Guard guard : guards) {
-            Optional<Decision<Action>> objection = policy.check(guard);
+            Optional<Decision<Restore>> objection = policy.check(guard);
             if (objection.isPresent()) {
                 return objection.get();
             }
@@ -84,28 +78,36 @@ final class RestorePolicy {
         return policy.chooseSnapshot();
     }
 
+    /// Whether the cluster may write its claim into the store: only a rival or the lock could still keep it from
+    /// restoring, so the store's owner is lost.
+    static boolean mayClaim(Decision<Restore> decision) {
+        return decision instanceof Decision.Do
+                || decision.isBlockedBy(RestoreObstacle.CONTESTED)
+                || decision.isBlockedBy(RestoreObstacle.LOCKED);
+    }
+
     /// Empty if the guard holds.
-    private Optional<Decision<Action>> check(Guard guard) {
+    private Optional<Decision<Restore>> check(Guard guard) {
         return switch (guard) {
             case NO_ID -> checkNoId();
             case DATACENTER -> checkDatacenter();
             case NO_DATA -> checkNoData();
             case ALL_ANSWER -> checkAllAnswer();
-            case ALL_NEW -> checkAllNew();
             case LOST -> checkLost();
+            case ALL_NEW -> checkAllNew();
             case UNCONTESTED -> checkUncontested();
             case LOCK -> checkLock();
         };
     }
 
-    private Optional<Decision<Action>> checkNoId() {
+    private Optional<Decision<Restore>> checkNoId() {
         if (facts.content().id().isPresent()) {
             return Optional.of(new Decision.Nothing<>("the cluster has an id"));
         }
         return Optional.empty();
     }
 
-    private Optional<Decision<Action>> checkDatacenter() {
+    private Optional<Decision<Restore>> checkDatacenter() {
         Set<String> datacenters = new HashSet<>();
         for (StoredSnapshot snapshot : facts.store().snapshots()) {
             datacenters.add(snapshot.name().datacenter());
@@ -114,14 +116,14 @@ final class RestorePolicy {
         return blockedIfAny(RestoreObstacle.FOREIGN_DATACENTER, datacenters);
     }
 
-    private Optional<Decision<Action>> checkNoData() {
+    private Optional<Decision<Restore>> checkNoData() {
         if (facts.mayOverwrite()) {
             return Optional.empty();
         }
         return blockedIfAny(RestoreObstacle.OWN_DATA, facts.content().ownData());
     }
 
-    private Optional<Decision<Action>> checkAllAnswer() {
+    private Optional<Decision<Restore>> checkAllAnswer() {
         if (!facts.hasTag()) {
             return blocked(RestoreObstacle.NO_TAG, List.of());
         }
@@ -153,7 +155,7 @@ final class RestorePolicy {
         return blockedIfAny(RestoreObstacle.NO_ANSWER, silent);
     }
 
-    private Optional<Decision<Action>> checkAllNew() {
+    private Optional<Decision<Restore>> checkAllNew() {
         Set<String> configuration = facts.configuration();
         List<String> foreign = new ArrayList<>();
         List<String> old = new ArrayList<>();
@@ -177,18 +179,23 @@ final class RestorePolicy {
         return AliveServers.emptySince(server).filter(newest::isBefore).isPresent();
     }
 
-    /// A cluster is lost if it has taken no snapshot for two intervals, or if its servers are gone.
-    private Optional<Decision<Action>> checkLost() {
-        Instant overdue = facts.settings().overdueAfter(facts.store().newest().time());
-        Set<String> servers = facts.store().owner().map(ClusterMarker::servers).orElse(Set.of());
-        if (facts.at().isBefore(overdue) && !areGone(servers)) {
-            return blocked(RestoreObstacle.RUNNING_CLUSTER, servers);
+    /// A store that records no owner can only be judged by its age.
+    private Optional<Decision<Restore>> checkLost() {
+        Optional<StoreOwner> owner = facts.store().owner();
+        boolean isQuiet = SnapshotPolicy.isQuiet(owner, facts.store().newest().time(), facts.settings(), facts.at());
+        if (owner.isEmpty()) {
+            return isQuiet ? Optional.empty() : blocked(RestoreObstacle.RUNNING_CLUSTER, List.of("unknown"));
         }
-        return Optional.empty();
+        List<StoreOwner.Server> servers =
+                facts.serversWithData().stream().map(AliveServers::describe).toList();
+        if (owner.get().isLost(servers, facts.cluster().ec2().byId(), isQuiet)) {
+            return Optional.empty();
+        }
+        return blocked(RestoreObstacle.RUNNING_CLUSTER, owner.get().marker().servers());
     }
 
     /// Each cluster writes its claim before it reads the others, so the later of two sees the earlier.
-    private Optional<Decision<Action>> checkUncontested() {
+    private Optional<Decision<Restore>> checkUncontested() {
         List<String> rivals = new ArrayList<>();
         for (ClusterMarker claim : facts.store().claims()) {
             boolean isRecent = facts.at().isBefore(claim.at().plus(CLAIM_LIFE));
@@ -200,7 +207,7 @@ final class RestorePolicy {
         return blockedIfAny(RestoreObstacle.CONTESTED, rivals);
     }
 
-    private Optional<Decision<Action>> checkLock() {
+    private Optional<Decision<Restore>> checkLock() {
         if (facts.isAutomatic() && !facts.content().locked()) {
             return blocked(RestoreObstacle.LOCKED, List.of());
         }
@@ -216,7 +223,7 @@ final class RestorePolicy {
     }
 
     /// Chooses the newest snapshot. If that is damaged, only `auto` goes back to an older one.
-    private Decision<Action> chooseSnapshot() {
+    private Decision<Restore> chooseSnapshot() {
         RestoreFacts.Store store = facts.store();
         List<StoredSnapshot> candidates =
                 facts.isAutomatic() ? store.snapshots() : store.snapshots().subList(0, 1);
@@ -229,11 +236,11 @@ final class RestorePolicy {
                 RestoreObstacle.DAMAGED, List.of(store.newest().toString()), "");
     }
 
-    private static Optional<Decision<Action>> blockedIfAny(RestoreObstacle obstacle, Collection<String> subjects) {
+    private static Optional<Decision<Restore>> blockedIfAny(RestoreObstacle obstacle, Collection<String> subjects) {
         return subjects.isEmpty() ? Optional.empty() : blocked(obstacle, subjects);
     }
 
-    private static Optional<Decision<Action>> blocked(RestoreObstacle obstacle, Collection<String> subjects) {
+    private static Optional<Decision<Restore>> blocked(RestoreObstacle obstacle, Collection<String> subjects) {
         return Optional.of(new Decision.Blocked<>(obstacle, List.copyOf(subjects), ""));
     }
 }

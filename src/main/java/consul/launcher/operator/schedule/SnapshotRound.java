@@ -90,7 +90,7 @@ public record SnapshotRound(
 
     private SnapshotReport saveIfDue(Occasion occasion, String datacenter) throws IOException {
         List<StoredSnapshot> stored = store.list();
-        ownership().take();
+        ownership().take(stored);
         if (occasion == Occasion.TERMINATION) {
             return save(stored, datacenter);
         }
@@ -171,7 +171,7 @@ public record SnapshotRound(
     }
 
     private StoreOwnership ownership() {
-        return new StoreOwnership(agent, store, clock, log);
+        return new StoreOwnership(agent, store, settings, observer.ec2(), clock, log);
     }
 
     private Duration interval() {

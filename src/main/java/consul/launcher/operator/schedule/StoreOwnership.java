@@ -4,7 +4,12 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.settings.FailSafe;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
 import consul.launcher.operator.restore.AliveServers;
 import consul.launcher.operator.restore.ClusterIds;
 import consul.launcher.operator.restore.RestoreObstacle;
@@ -12,54 +17,119 @@ import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.SnapshotPolicy;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.HeldSnapshots;
+import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoreOwner;
+import consul.launcher.operator.store.StoredSnapshot;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
-/// Ties a store to one cluster: records the owner in the store, and gives a cluster that has lost its id the id that
-/// the store has.
+/// Ties a store to one cluster, by the rules of [StoreOwner]. Whoever changes a store asks here first.
 ///
+/// @param ec2 is asked only if the store records other servers than this cluster's
 /// @param clock the system's, since its times are compared with those of other machines
-public record StoreOwnership(ConsulClient agent, SnapshotStore store, InstantSource clock, Log log) {
+public record StoreOwnership(
+        ConsulClient agent,
+        SnapshotStore store,
+        Settings settings,
+        Ec2InstanceLookup ec2,
+        InstantSource clock,
+        Log log) {
 
     /// Prepares the store for this cluster's snapshots, and records which servers the cluster has now.
     ///
+    /// @param stored the store's snapshots, the newest first
     /// @throws SnapshotException if the store is another cluster's
-    public void take() throws SnapshotException {
+    public void take(List<StoredSnapshot> stored) throws SnapshotException {
         Optional<StoreOwner> owner = StoreOwner.read(store);
-        Optional<String> id = ids().read(StateClient.CLUSTER_ID);
         List<StoreOwner.Server> servers = servers();
-        SnapshotPolicy.Ownership ownership = SnapshotPolicy.ownership(id, owner, servers);
-        if (ownership == SnapshotPolicy.Ownership.FOREIGN) {
-            throw refusal(owner.orElseThrow().marker());
+        if (owner.isPresent() && owner.get().continuesIn(servers)) {
+            keepId(owner.get().marker().id());
+        } else if (owner.isPresent()) {
+            succeed(owner.get(), servers, stored);
         }
-        if (ownership == SnapshotPolicy.Ownership.OWN_UNDER_ANOTHER_ID) {
-            takeIdBack(owner.orElseThrow().marker().id());
-        }
-
-        StoreOwner current = StoreOwner.of(ids().readOrCreate(StateClient.CLUSTER_ID), clock.instant(), servers);
-        if (owner.filter(current::hasSameServersAs).isEmpty()) {
+        String id = ids().readOrCreate(StateClient.CLUSTER_ID);
+        StoreOwner current =
+                StoreOwner.of(id, clock.instant(), servers, settings.snapshot().interval());
+        if (owner.filter(current::isSameAs).isEmpty()) {
             current.write(store);
         }
     }
 
     /// Whether the store's snapshots were taken of this very cluster, whatever id that has now.
-    boolean namesThisCluster() throws SnapshotException {
+    public boolean namesThisCluster() throws SnapshotException {
         Optional<StoreOwner> owner = StoreOwner.read(store);
         return owner.isPresent() && owner.get().continuesIn(servers());
     }
 
+    /// Whether this cluster may add a file to the store without becoming its owner.
+    public boolean mayWrite() throws SnapshotException {
+        Optional<StoreOwner> owner = StoreOwner.read(store);
+        if (owner.isEmpty()) {
+            return true;
+        }
+        List<StoreOwner.Server> servers = servers();
+        return owner.get().continuesIn(servers) || isLost(owner.get(), servers, store.list());
+    }
+
     /// Changes the cluster's id and not the store's, so that each snapshot in the store contains the id of the store's
     /// marker.
-    private void takeIdBack(String id) throws SnapshotException {
+    private void keepId(String id) throws SnapshotException {
+        if (ids().read(StateClient.CLUSTER_ID).equals(Optional.of(id))) {
+            return;
+        }
         HeldSnapshots.hold(store, clock.instant());
         ids().write(StateClient.CLUSTER_ID, id);
         log.warn("the key " + StateClient.CLUSTER_ID + " was deleted or replaced, as by consul snapshot restore. The"
                 + " store names this cluster's servers, so snapshots go on; the earlier ones are kept for "
                 + HeldSnapshots.TIME.toDays() + " days");
+    }
+
+    /// Throws unless the owner is lost, and this cluster has its state.
+    ///
+    /// A cluster that has the state of an owner that may live adds the time of the newest snapshot to its id.
+    /// Once the owner takes another snapshot, that id no longer fits. So a staging cluster that has run beside
+    /// production doesn't take the store when production is lost.
+    private void succeed(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored)
+            throws SnapshotException {
+        String id = ids().read(StateClient.CLUSTER_ID).orElse("");
+        String ownersId = owner.marker().id();
+        String heirsId = ownersId + "@" + newestTime(stored);
+        if (!id.equals(ownersId) && !id.equals(heirsId)) {
+            throw refusal(owner, RestoreObstacle.RESTORE_LATEST + "; or " + handOver());
+        }
+        if (!isLost(owner, servers, stored)) {
+            if (id.equals(ownersId)) {
+                ids().write(StateClient.CLUSTER_ID, heirsId);
+            }
+            throw refusal(owner, "which EC2 doesn't show, " + handOver());
+        }
+        ids().write(StateClient.CLUSTER_ID, ownersId);
+        log.info("this cluster takes the snapshot store over from the servers " + owner.describeServers());
+    }
+
+    private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored) {
+        List<String> instances = new ArrayList<>(servers.stream()
+                .map(StoreOwner.Server::instance)
+                .filter(InstanceId::isOne)
+                .toList());
+        boolean isOnEc2 = !instances.isEmpty();
+        if (!isOnEc2 || !new FailSafe(settings).allowsAws()) {
+            return false;
+        }
+        owner.marker().servers().stream().filter(InstanceId::isOne).forEach(instances::add);
+        boolean isQuiet =
+                SnapshotPolicy.isQuiet(Optional.of(owner), newestTime(stored), settings.snapshot(), clock.instant());
+        return owner.isLost(servers, ec2.byIds(instances, Ec2Client.TIMEOUT), isQuiet);
+    }
+
+    private Instant newestTime(List<StoredSnapshot> stored) {
+        return SnapshotPolicy.newest(stored, _ -> true, clock.instant())
+                .map(SnapshotName::time)
+                .orElse(Instant.EPOCH);
     }
 
     /// The servers of the raft configuration that are alive. Gossip may also show servers of another cluster.
@@ -73,11 +143,14 @@ public record StoreOwnership(ConsulClient agent, SnapshotStore store, InstantSou
         return new ClusterIds(new StateClient(agent));
     }
 
-    private static SnapshotException refusal(ClusterMarker owner) {
+    private static SnapshotException refusal(StoreOwner owner, String ifLost) {
         return new SnapshotException("no snapshot is taken, since the store has those of another cluster, with the"
-                + " servers " + String.join(", ", new TreeSet<>(owner.servers()))
-                + ": to keep this cluster's data, give"
-                + " it a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, and this one is to replace it, "
-                + RestoreObstacle.RESTORE_LATEST);
+                + " servers " + owner.describeServers() + ": give this cluster a CONSUL_SNAPSHOT_URL of its own. Only"
+                + " if that cluster is lost, " + ifLost);
+    }
+
+    private String handOver() {
+        return "delete the file '" + ClusterMarker.OWNER + "' in "
+                + settings.snapshot().location().orElseThrow() + ", which gives this cluster the store";
     }
 }

@@ -66,6 +66,15 @@ public final class ScratchDirectory implements AutoCloseable {
         }
     }
 
+    /// Makes a directory that only this user can read, and that the launcher never deletes.
+    public static Path lastingDirectory(Path parent) throws SnapshotException {
+        try {
+            return Files.createTempDirectory(parent.toAbsolutePath(), "consul-launcher-undo-");
+        } catch (IOException e) {
+            throw unusable(parent, e);
+        }
+    }
+
     public Path path() {
         return path;
     }

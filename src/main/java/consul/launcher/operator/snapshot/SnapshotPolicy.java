@@ -1,5 +1,6 @@
 package consul.launcher.operator.snapshot;
 
+import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -15,25 +16,14 @@ public final class SnapshotPolicy {
     /// How far the clock of the server that took a snapshot may be ahead.
     public static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /// Which cluster a store belongs to.
-    public enum Ownership {
-        OWN,
-        /// The cluster's id was deleted, or replaced by that of an imported snapshot.
-        OWN_UNDER_ANOTHER_ID,
-        /// The store belongs to another cluster, whose snapshots would expire if this cluster added its own.
-        FOREIGN
-    }
-
     private SnapshotPolicy() {}
 
-    /// @param clusterId empty if the cluster has none yet
-    /// @param servers the cluster's servers that are alive
-    public static Ownership ownership(
-            Optional<String> clusterId, Optional<StoreOwner> owner, List<StoreOwner.Server> servers) {
-        if (owner.isEmpty() || clusterId.equals(Optional.of(owner.get().marker().id()))) {
-            return Ownership.OWN;
-        }
-        return owner.get().continuesIn(servers) ? Ownership.OWN_UNDER_ANOTHER_ID : Ownership.FOREIGN;
+    /// Whether a store's cluster has missed two snapshots. Its own interval counts, if the store records that.
+    ///
+    /// @param newest the time of the store's newest snapshot
+    public static boolean isQuiet(Optional<StoreOwner> owner, Instant newest, SnapshotSettings own, Instant now) {
+        Duration interval = owner.flatMap(StoreOwner::interval).orElse(own.interval());
+        return !now.isBefore(newest.plus(interval.multipliedBy(2)));
     }
 
     /// The datacenter's newest snapshot, unless the next one is due.

@@ -31,10 +31,6 @@ public record ClusterMarker(String id, Instant at, Set<String> servers) {
         servers = Set.copyOf(servers);
     }
 
-    public static Optional<ClusterMarker> ownerOf(SnapshotStore store) throws SnapshotException {
-        return read(store, OWNER).stream().findFirst();
-    }
-
     public static List<ClusterMarker> claimsIn(SnapshotStore store) throws SnapshotException {
         List<ClusterMarker> claims = new ArrayList<>();
         for (String name : store.names()) {
@@ -59,7 +55,7 @@ public record ClusterMarker(String id, Instant at, Set<String> servers) {
         return markers.stream().map(ClusterMarker::line).collect(Collectors.joining());
     }
 
-    static List<ClusterMarker> read(SnapshotStore store, String name) throws SnapshotException {
+    private static List<ClusterMarker> read(SnapshotStore store, String name) throws SnapshotException {
         try {
             return read(store.readText(name));
         } catch (DateTimeException e) {

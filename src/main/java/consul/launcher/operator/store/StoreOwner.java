@@ -1,70 +1,165 @@
 package consul.launcher.operator.store;
 
-import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Instance.State;
+import consul.launcher.operator.cluster.Ec2Answers;
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The cluster whose snapshots are in a store: the file `cluster`. Its first line is the [ClusterMarker]. The second
-/// line has the same form, with raft ids as servers; earlier releases neither read nor write that line.
+/// The cluster whose snapshots are in a store: the file `cluster`.
+///
+/// A cluster changes a store only if the owner [continues in it](#continuesIn), or [is lost](#isLost). The cluster's id
+/// proves neither, since it travels with each snapshot.
+///
+/// The first line is the [ClusterMarker]. The second has the same form, with raft ids as servers. The lines
+/// `addresses=…` and `interval=…` follow. A file may lack all but the first.
 ///
 /// @param raftIds of the cluster's servers. They distinguish the cluster from a later one on the same instances
-public record StoreOwner(ClusterMarker marker, Set<String> raftIds) {
+/// @param addresses the servers' raft addresses. They distinguish it from another that runs beside it there
+/// @param interval the cluster's `CONSUL_SNAPSHOT_INTERVAL`
+public record StoreOwner(
+        ClusterMarker marker, Set<String> raftIds, Set<String> addresses, Optional<Duration> interval) {
+
+    private static final String ADDRESSES = "addresses=";
+    private static final String INTERVAL = "interval=";
 
     /// A server of this cluster that is alive.
     ///
     /// @param instance its node name if its instance isn't known
+    /// @param address its raft address
     /// @param emptySince when its raft directory was empty, if the server reports that
-    public record Server(String raftId, String instance, Optional<Instant> emptySince) {}
+    public record Server(String raftId, String instance, String address, Optional<Instant> emptySince) {}
 
-    public static StoreOwner of(String id, Instant at, List<Server> servers) {
-        Set<String> instances = servers.stream().map(Server::instance).collect(Collectors.toSet());
-        Set<String> raftIds = servers.stream().map(Server::raftId).collect(Collectors.toSet());
-        return new StoreOwner(new ClusterMarker(id, at, instances), raftIds);
+    public static StoreOwner of(String id, Instant at, List<Server> servers, Duration interval) {
+        return new StoreOwner(
+                new ClusterMarker(id, at, all(servers, Server::instance)),
+                all(servers, Server::raftId),
+                all(servers, Server::address),
+                Optional.of(interval));
     }
 
     public static Optional<StoreOwner> read(SnapshotStore store) throws SnapshotException {
-        List<ClusterMarker> lines = ClusterMarker.read(store, ClusterMarker.OWNER);
+        Optional<String> text = store.readText(ClusterMarker.OWNER);
+        try {
+            return text.flatMap(StoreOwner::parse);
+        } catch (DateTimeException e) {
+            throw SnapshotException.ofDamagedText(ClusterMarker.OWNER);
+        }
+    }
+
+    private static Optional<StoreOwner> parse(String text) {
+        List<ClusterMarker> lines = ClusterMarker.read(Optional.of(text));
         if (lines.isEmpty()) {
             return Optional.empty();
         }
         Set<String> raftIds = lines.size() > 1 ? lines.get(1).servers() : Set.of();
-        return Optional.of(new StoreOwner(lines.getFirst(), raftIds));
+        Set<String> addresses = valueOf(ADDRESSES, text)
+                .map(list -> Set.copyOf(List.of(list.split(","))))
+                .orElse(Set.of());
+        Optional<Duration> interval = valueOf(INTERVAL, text).map(Duration::parse);
+        return Optional.of(new StoreOwner(lines.getFirst(), raftIds, addresses, interval));
+    }
+
+    private static Optional<String> valueOf(String key, String text) {
+        return text.lines()
+                .filter(line -> line.startsWith(key))
+                .map(line -> line.substring(key.length()).strip())
+                .findFirst();
     }
 
     public void write(SnapshotStore store) throws SnapshotException {
         ClusterMarker secondLine = new ClusterMarker(marker.id(), marker.at(), raftIds);
-        store.writeText(ClusterMarker.OWNER, ClusterMarker.text(List.of(marker, secondLine)));
+        var text = new StringBuilder(ClusterMarker.text(List.of(marker, secondLine)));
+        if (!addresses.isEmpty()) {
+            text.append(ADDRESSES + String.join(",", new TreeSet<>(addresses)) + "\n");
+        }
+        interval.ifPresent(time -> text.append(INTERVAL + time + "\n"));
+        store.writeText(ClusterMarker.OWNER, text.toString());
     }
 
-    public boolean hasSameServersAs(StoreOwner other) {
-        return raftIds.equals(other.raftIds) && marker.servers().equals(other.marker.servers());
+    /// Whether both have the same servers and interval.
+    public boolean isSameAs(StoreOwner other) {
+        return raftIds.equals(other.raftIds)
+                && marker.servers().equals(other.marker.servers())
+                && addresses.equals(other.addresses)
+                && interval.equals(other.interval);
     }
 
-    /// Whether most of the owner's servers are among these, with the raft state that they had. That holds for at most
-    /// one cluster.
+    /// The servers' instances or node names, for a message.
+    public String describeServers() {
+        return String.join(", ", new TreeSet<>(marker.servers()));
+    }
+
+    /// Whether at least half of the owner's servers are among these, with the raft state that they had. The others
+    /// are then no quorum. Half is what remains when as many servers have joined as then leave.
     public boolean continuesIn(List<Server> servers) {
         int named = raftIds.isEmpty() ? marker.servers().size() : raftIds.size();
         long remaining = servers.stream()
                 .filter(this::names)
                 .filter(this::hasKeptItsState)
                 .count();
-        return Quorum.isReached(remaining, named);
+        return remaining > 0 && 2 * remaining >= named;
     }
 
-    /// A node name doesn't count, since other clusters may use the same.
+    /// A node name doesn't count, since other clusters may use the same. Nor does a raft id on another instance, since
+    /// a copy of a disk has it too.
     private boolean names(Server server) {
+        boolean isOnItsInstance =
+                InstanceId.isOne(server.instance()) && marker.servers().contains(server.instance());
         if (raftIds.isEmpty()) {
-            return InstanceId.isOne(server.instance()) && marker.servers().contains(server.instance());
+            return isOnItsInstance;
         }
-        return raftIds.contains(server.raftId());
+        boolean knowsInstances = marker.servers().stream().allMatch(InstanceId::isOne);
+        return raftIds.contains(server.raftId()) && (isOnItsInstance || !knowsInstances);
     }
 
     private boolean hasKeptItsState(Server server) {
         return server.emptySince().filter(marker.at()::isBefore).isEmpty();
+    }
+
+    /// Whether the owner is lost: each of its servers' instances is terminated, or one of these servers has taken
+    /// the old server's place there.
+    ///
+    /// EC2 forgets a terminated instance after about an hour, but doesn't know those of another account or region
+    /// either. So if it knows none of them, the store must be quiet too.
+    ///
+    /// @param ec2 the answer about the instances of the owner and of these servers
+    /// @param isQuiet whether the owner has missed two snapshots
+    public boolean isLost(List<Server> servers, DescribeInstancesResult ec2, boolean isQuiet) {
+        Set<String> instances =
+                marker.servers().stream().filter(InstanceId::isOne).collect(Collectors.toSet());
+        if (instances.isEmpty()) {
+            return false;
+        }
+        boolean hasUnknownServer = instances.size() < marker.servers().size();
+        Set<String> ownInstances = all(servers, Server::instance);
+        boolean mayRunBeside = servers.stream()
+                .filter(server -> instances.contains(server.instance()))
+                .anyMatch(server -> !addresses.isEmpty() && !addresses.contains(server.address()));
+        boolean isAnyKnown = instances.stream()
+                .anyMatch(id -> ownInstances.contains(id) || ec2.state(id).isPresent());
+        boolean isTrusted =
+                ownInstances.stream().anyMatch(id -> Ec2Answers.trusted(ec2, id).isPresent());
+
+        for (String id : instances) {
+            boolean hasEnded = isTrusted && ec2.state(id).orElse(State.TERMINATED) == State.TERMINATED;
+            if (!hasEnded && !ownInstances.contains(id)) {
+                return false;
+            }
+        }
+        return isQuiet || (isAnyKnown && !hasUnknownServer && !mayRunBeside);
+    }
+
+    private static Set<String> all(List<Server> servers, Function<Server, String> part) {
+        return servers.stream().map(part).collect(Collectors.toSet());
     }
 }

@@ -7,6 +7,8 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.ProcessCredentials;
+import consul.launcher.host.metadata.Identity;
+import consul.launcher.host.metadata.IdentityField;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.IdentityResolver;
 import consul.launcher.host.process.ExecCommand;
@@ -25,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a subcommand uses from outside: settings, streams, clock, files, processes and metadata. Tests replace it.
 ///
@@ -75,6 +78,12 @@ public record LauncherContext(
         } catch (IOException e) {
             return "";
         }
+    }
+
+    /// The identity that a command needs to ask EC2. The metadata service is tried once.
+    public Identity region() {
+        IdentityLookup.Result result = metadata.find(settings.metadata().tryingOnce(), Set.of(IdentityField.REGION));
+        return result instanceof IdentityLookup.Found(Identity found) ? found : Identity.unknown();
     }
 
     /// Prints the command's output, and returns exit code 0.

@@ -103,7 +103,7 @@ final class ServerTracker {
             return profile.has(Duty.FIRST_JOIN) || profile.rejoins();
         }
         boolean mayBeAlone = profile.isServer() && profile.has(Duty.REJOIN) && profile.expectedServers() > 1;
-        return mayBeAlone || learnsInstances();
+        return mayBeAlone || learnsInstances() || profile.has(Duty.SNAPSHOT);
     }
 
     private boolean learnsInstances() {

@@ -62,7 +62,8 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
             case REJOIN_BY_NAME -> rejoinByName();
             case TOKENS -> tokens();
             case QUORUM -> agentState.hasLeader() ? survey() : outage();
-            case SNAPSHOT -> when(agentState.leader().state() == Leader.SELF, Cause.LEADING, agentState.leader());
+            // At each change of the servers too, since the store must record them to know its owner.
+            case SNAPSHOT -> when(agentState.leader().state() == Leader.SELF, Cause.LEADING, lastChange());
             case LAUNCH_HOOK ->
                 when(
                         agentState.instance().state() == AgentState.Instance.IN_SERVICE,
@@ -144,10 +145,14 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
     /// report of a past outage.
     private Optional<Need> survey() {
         boolean isOnEc2 = !agent.instanceId().isEmpty();
+        return when(isOnEc2 || agentState.hasReport(), Cause.SERVERS_CHANGED, lastChange());
+    }
+
+    /// The leader or the servers, whichever has changed last.
+    private Timed<?> lastChange() {
         boolean serversAreNewer =
                 agentState.servers().since().isAfter(agentState.leader().since());
-        Timed<?> lastChange = serversAreNewer ? agentState.servers() : agentState.leader();
-        return when(isOnEc2 || agentState.hasReport(), Cause.SERVERS_CHANGED, lastChange);
+        return serversAreNewer ? agentState.servers() : agentState.leader();
     }
 
     private Optional<Need> outage() {

@@ -20,6 +20,7 @@ import consul.launcher.operator.cluster.LocalAgentAnswers;
 import consul.launcher.operator.restore.RestorePolicy.Restore;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.testkit.AgentReports;
 import java.time.Duration;
@@ -192,7 +193,8 @@ public final class LostClusterWorld {
 
     /// As the first server's launcher sees it.
     RestoreFacts observed() {
-        ClusterMarker owner = new ClusterMarker("lost", NOW, Set.of("i-dead0001", "i-dead0002"));
+        ClusterMarker marker = new ClusterMarker("lost", NOW, Set.of("i-dead0001", "i-dead0002"));
+        StoreOwner owner = new StoreOwner(marker, Set.of(), Set.of(), Optional.empty());
         return new RestoreFacts(
                 at,
                 new SnapshotSettings(Optional.empty(), interval, 30, mode, overwrite),
@@ -214,7 +216,7 @@ public final class LostClusterWorld {
                 .toList();
         LocalAgentAnswers own =
                 new LocalAgentAnswers(new ApiAnswer.Ok<>(reports.getFirst()), new ApiAnswer.Ok<>(gossip));
-        List<Ec2Instance> named = new ArrayList<>();
+        List<Ec2Instance> named = new ArrayList<>(List.of(listed("i-00000001", State.RUNNING)));
         others.forEach((id, state) -> named.add(listed(id, state)));
         Ec2Answers ec2 = new Ec2Answers(at, new Instances(named), tagged());
         return new ClusterFacts(at, "i-00000001", own, ec2, reports.subList(1, reports.size()), List.of());

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.schedule.StoreOwnership;
-import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.SnapshotStore;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.TaggedInstances;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -54,8 +58,12 @@ final class NewClusterRacesTest {
         };
         SnapshotStore store = new FileSnapshotStore(directory);
 
-        new StoreOwnership(agent.open(), store, InstantSource.system(), new RecordedLog().log()).take();
+        Settings settings = Settings.read(new Environment(Map.of()));
+        TaggedInstances ec2 = () -> AwsFailure.incomplete("not asked");
 
-        assertEquals("first", ClusterMarker.ownerOf(store).orElseThrow().id());
+        new StoreOwnership(agent.open(), store, settings, ec2, InstantSource.system(), new RecordedLog().log())
+                .take(List.of());
+
+        assertEquals("first", StoreOwner.read(store).orElseThrow().marker().id());
     }
 }

@@ -9,7 +9,6 @@ import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.restore.LostClusterWorld.Instance;
-import consul.launcher.operator.restore.RestorePolicy.Action;
 import consul.launcher.operator.restore.RestorePolicy.Guard;
 import consul.launcher.operator.restore.RestorePolicy.Restore;
 import consul.launcher.operator.store.ClusterMarker;
@@ -39,7 +38,7 @@ final class RestorePolicyTest {
     void restoresTheNewestSnapshotOfALostCluster() {
         LostClusterWorld world = new LostClusterWorld();
 
-        Decision<Action> decision = RestorePolicy.decide(world.observed());
+        Decision<Restore> decision = RestorePolicy.decide(world.observed());
 
         assertEquals(new Decision.Do<>(new Restore(world.snapshots.getFirst())), decision);
     }
@@ -74,7 +73,7 @@ final class RestorePolicyTest {
         world.others.put("i-dead0001", State.RUNNING);
         world.nameOf = id -> id.replace("i-0000", "i-dead");
 
-        Decision<Action> decision = RestorePolicy.decide(world.observed());
+        Decision<Restore> decision = RestorePolicy.decide(world.observed());
 
         assertEquals(
                 RestoreObstacle.RUNNING_CLUSTER,
@@ -87,7 +86,7 @@ final class RestorePolicyTest {
         world.claims.add(new ClusterMarker("other", world.at, Set.of("consul-1")));
         world.instances.add(Instance.server("consul-1"));
 
-        Decision<Action> decision = RestorePolicy.decide(world.observed(), EnumSet.of(Guard.UNCONTESTED));
+        Decision<Restore> decision = RestorePolicy.decide(world.observed(), EnumSet.of(Guard.UNCONTESTED));
 
         assertTrue(decision.isBlockedBy(RestoreObstacle.CONTESTED), decision::toString);
     }
@@ -97,7 +96,7 @@ final class RestorePolicyTest {
         LostClusterWorld world = new LostClusterWorld();
         world.claims.add(new ClusterMarker("other", world.at, Set.of()));
 
-        Decision<Action> decision = RestorePolicy.decide(world.observed());
+        Decision<Restore> decision = RestorePolicy.decide(world.observed());
 
         assertTrue(decision.isBlockedBy(RestoreObstacle.CONTESTED), decision::toString);
     }
@@ -111,17 +110,8 @@ final class RestorePolicyTest {
         world.instances.add(Instance.silent("i-00000009", State.RUNNING));
 
         assertEquals(
-                new Blocked<Action>(RestoreObstacle.NO_ANSWER, List.of("i-00000009"), ""),
+                new Blocked<Restore>(RestoreObstacle.NO_ANSWER, List.of("i-00000009"), ""),
                 RestorePolicy.decide(world.observed()));
-    }
-
-    @Test
-    void takesAnEmptyStoreForThatOfANewCluster() {
-        LostClusterWorld world = new LostClusterWorld();
-        world.snapshots.clear();
-        world.ownData.add("key app/one");
-
-        assertEquals(new Decision.Do<>(new RestorePolicy.StartNew()), RestorePolicy.decide(world.observed()));
     }
 
     /// One change to a cluster that may be restored, what it leads to, and the only guard that sees it.
@@ -183,6 +173,14 @@ final class RestorePolicyTest {
                         Guard.LOST,
                         RestoreObstacle.RUNNING_CLUSTER,
                         world -> world.others.put("i-dead0001", State.RUNNING)),
+                doubt(
+                        "a server of a quiet store's cluster runs",
+                        Guard.LOST,
+                        RestoreObstacle.RUNNING_CLUSTER,
+                        world -> {
+                            world.others.put("i-dead0001", State.RUNNING);
+                            world.interval = Duration.ofMinutes(1);
+                        }),
                 doubt("another new cluster has a claim", Guard.UNCONTESTED, RestoreObstacle.CONTESTED, world -> {
                     world.others.put("i-00000007", State.RUNNING);
                     world.claims.add(new ClusterMarker("other", world.at, Set.of("i-00000007")));
@@ -206,10 +204,11 @@ final class RestorePolicyTest {
         LostClusterWorld world = new LostClusterWorld();
         change.accept(world);
 
-        Decision<Action> decision = RestorePolicy.decide(world.observed());
+        Decision<Restore> decision = RestorePolicy.decide(world.observed());
 
         assertEquals(
-                reason, decision instanceof Blocked<Action> blocked ? Optional.of(blocked.reason()) : Optional.empty());
+                reason,
+                decision instanceof Blocked<Restore> blocked ? Optional.of(blocked.reason()) : Optional.empty());
         assertEquals(reason.isEmpty(), decision instanceof Decision.Nothing);
         assertEquals(
                 new Decision.Do<>(new Restore(world.snapshots.getFirst())),
@@ -222,7 +221,7 @@ final class RestorePolicyTest {
         LostClusterWorld world = new LostClusterWorld();
         world.others.clear();
 
-        Decision<Action> early = RestorePolicy.decide(world.observed());
+        Decision<Restore> early = RestorePolicy.decide(world.observed());
         world.at = world.at.plus(world.interval.multipliedBy(2));
 
         assertEquals(
@@ -240,7 +239,7 @@ final class RestorePolicyTest {
         assertEquals(new Decision.Do<>(new Restore(world.snapshots.get(1))), RestorePolicy.decide(world.observed()));
         world.mode = RecoveryMode.ADVISE;
         assertEquals(
-                new Blocked<Action>(
+                new Blocked<Restore>(
                         RestoreObstacle.DAMAGED,
                         List.of(world.snapshots.getFirst().name().toString()),
                         ""),

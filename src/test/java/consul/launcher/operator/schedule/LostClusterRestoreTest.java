@@ -56,6 +56,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LostClusterRestoreTest {
 
@@ -105,6 +107,7 @@ final class LostClusterRestoreTest {
         private Optional<String> newClusterId = Optional.empty();
         private final List<String> data = new ArrayList<>();
         private int restored;
+        private boolean neverReady = true;
         private String datacenter = "dc1";
         private Optional<Object> lockedBy = Optional.empty();
 
@@ -246,7 +249,7 @@ final class LostClusterRestoreTest {
         @Override
         public boolean wasNeverReady() {
             step();
-            return true;
+            return neverReady;
         }
 
         @Override
@@ -389,7 +392,7 @@ final class LostClusterRestoreTest {
     }
 
     @Test
-    void givesOnlyAdviceByDefault() throws Exception {
+    void givesOnlyAdviceIfToldTo() throws Exception {
         Cluster cluster = new Cluster("i-00000001");
 
         Result result = run(cluster, RecoveryMode.ADVISE);
@@ -525,15 +528,18 @@ final class LostClusterRestoreTest {
         assertEquals(0, cluster.restored);
     }
 
-    @Test
-    void leavesAClusterThatIsInUseAlone() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"AUTO, true, false", "AUTO, false, true", "ADVISE, true, true"})
+    void leavesAClusterThatIsInUseAloneAndUndecidedWhileItHoldsApplicationsBack(
+            RecoveryMode mode, boolean neverReady, boolean isDecided) throws Exception {
         Cluster cluster = new Cluster("i-00000001");
+        cluster.neverReady = neverReady;
         cluster.data.add("key app/one");
 
-        Result result = run(cluster, RecoveryMode.AUTO);
+        Result result = run(cluster, mode);
 
         assertTrue(result.text().contains("the new cluster has data of its own already: key app/one"), result.text());
-        assertTrue(result.decided());
+        assertEquals(isDecided, result.decided());
         assertEquals(0, cluster.restored);
     }
 }

@@ -1,23 +1,20 @@
 package consul.launcher.operator.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.common.settings.RecoveryMode;
+import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.operator.restore.LostClusterWorld;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.HeldSnapshots;
 import consul.launcher.operator.store.StoreOwner;
-import consul.launcher.operator.store.StoreOwner.Server;
 import consul.launcher.operator.store.StoredSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,42 +33,15 @@ final class SnapshotPolicyTest {
                         .isEmpty());
     }
 
-    /// The owner has the servers 1 to 3. An empty id or owner is none.
+    /// This cluster takes a snapshot each minute.
     @ParameterizedTest
-    @CsvSource({
-        "own, own, 4 5 6, OWN",
-        "own, , 4 5 6, OWN",
-        ", , 4 5 6, OWN",
-        "own, other, 4 5 6, FOREIGN",
-        ", other, 4 5 6, FOREIGN",
-        "own, other, 3 4 5, FOREIGN",
-        "own, other, 2 3 4, OWN_UNDER_ANOTHER_ID",
-        ", other, 1 2 3, OWN_UNDER_ANOTHER_ID"
-    })
-    void ownsAStoreByItsIdOrByMostOfItsServers(
-            @Nullable String id, @Nullable String ownerId, String living, SnapshotPolicy.Ownership expected) {
-        Optional<StoreOwner> owner =
-                Optional.ofNullable(ownerId).map(name -> StoreOwner.of(name, NOW, servers("1 2 3")));
+    @CsvSource({"PT1H, PT119M, false", "PT1H, PT2H, true", ", PT1M, false", ", PT2M, true"})
+    void judgesAStoresQuietByItsOwnersInterval(@Nullable Duration interval, Duration age, boolean isQuiet) {
+        var owner = new StoreOwner(
+                new ClusterMarker("owner", NOW, Set.of()), Set.of(), Set.of(), Optional.ofNullable(interval));
+        var own = new SnapshotSettings(Optional.empty(), Duration.ofMinutes(1), 30, RecoveryMode.AUTO, false);
 
-        assertEquals(expected, SnapshotPolicy.ownership(Optional.ofNullable(id), owner, servers(living)));
-    }
-
-    @Test
-    void takesNoServerThatLostItsDataForTheOwners() {
-        StoreOwner owner = StoreOwner.of("own", NOW, servers("1"));
-
-        assertTrue(owner.continuesIn(List.of(new Server("raft-1", "i-00000001", Optional.of(NOW.minusSeconds(1))))));
-        assertFalse(owner.continuesIn(List.of(new Server("raft-1", "i-00000001", Optional.of(NOW.plusSeconds(1))))));
-        assertFalse(owner.continuesIn(List.of(new Server("raft-new", "i-00000001", Optional.empty()))));
-    }
-
-    @Test
-    void goesByInstancesAndNotByNodeNamesInTheMarkerOfAnEarlierRelease() {
-        StoreOwner ofInstance = new StoreOwner(new ClusterMarker("own", NOW, Set.of("i-00000001")), Set.of());
-        StoreOwner ofName = new StoreOwner(new ClusterMarker("own", NOW, Set.of("server")), Set.of());
-
-        assertTrue(ofInstance.continuesIn(servers("1")));
-        assertFalse(ofName.continuesIn(List.of(new Server("raft-1", "server", Optional.empty()))));
+        assertEquals(isQuiet, SnapshotPolicy.isQuiet(Optional.of(owner), NOW.minus(age), own, NOW));
     }
 
     /// The state was replaced 8 days and 6 days ago.
@@ -82,11 +52,5 @@ final class SnapshotPolicyTest {
         StoredSnapshot snapshot = LostClusterWorld.snapshot("dc1", Duration.ofDays(ageDays));
 
         assertEquals(isHeld, held.holds(snapshot.name(), NOW));
-    }
-
-    private static List<Server> servers(String numbers) {
-        return Stream.of(numbers.split(" "))
-                .map(number -> new Server("raft-" + number, "i-0000000" + number, Optional.empty()))
-                .toList();
     }
 }

@@ -54,13 +54,13 @@ public final class SnapshotDrill implements AutoCloseable {
         if (scenario == Scenario.RESTORE_ADVISED) {
             stage.cluster().share("s3/buckets/" + BUCKET + "/consul");
             stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
+            stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "advise");
         } else {
             startStore();
             s3.orElseThrow().environment().forEach(stage.starter()::set);
             stage.starter().set("CONSUL_SNAPSHOT_URL", "s3://" + BUCKET + "/consul");
         }
         stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
-        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", scenario == Scenario.RESTORE_ADVISED ? "advise" : "auto");
         if (scenario == Scenario.RESTORED_WITH_ACLS) {
             stage.starter()
                     .configure("\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\": {"
@@ -178,15 +178,31 @@ public final class SnapshotDrill implements AutoCloseable {
         stage.until("a snapshot", () -> !snapshots().isEmpty());
         List<List<LocalAgent>> rivals =
                 List.of(stage.instances().startOthers(), stage.instances().startOthers());
-        // The old instances end only when both new clusters have written their claims.
         rivals.forEach(rival -> stage.await().anyLog(rival, "another cluster may still add to these snapshots"));
-
         terminateAll();
-        rivals.forEach(rival -> stage.await().anyLog(rival, "another new cluster wants to restore the same snapshots"));
-        boolean isRestored =
-                stage.cluster().agents().stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
-        Stage.require(!isRestored, "nothing is restored");
-        Stage.require(rivals.stream().flatMap(List::stream).noneMatch(LocalAgent::isReady), "nobody is ready");
+        List<LocalAgent> one = rivals.getFirst();
+        List<LocalAgent> other = rivals.getLast();
+        stage.until("both to decide", () -> hasDecided(one, other) && hasDecided(other, one));
+        Stage.require(!hasRestored(one) || !hasRestored(other), "at most one restores");
+        Stage.require(
+                rivals.stream()
+                        .filter(rival -> !hasRestored(rival))
+                        .flatMap(List::stream)
+                        .noneMatch(LocalAgent::isReady),
+                "a cluster without the data isn't ready");
+    }
+
+    /// Whether a cluster has restored, or is blocked by its rival.
+    private static boolean hasDecided(List<LocalAgent> cluster, List<LocalAgent> rival) {
+        String rivalsServer = rival.getFirst().spec().id();
+        return hasRestored(cluster)
+                || cluster.stream()
+                        .flatMap(agent -> agent.log().lines())
+                        .anyMatch(line -> line.contains("restore blocked: another ") && line.contains(rivalsServer));
+    }
+
+    private static boolean hasRestored(List<LocalAgent> cluster) {
+        return cluster.stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
     }
 
     /// Returns how many acknowledged writes the newest snapshot has at least.

@@ -56,7 +56,7 @@ public enum Scenario {
     STORE_DOWN("the same while the store is down: nobody is ready until it is back"),
     TORN_SNAPSHOT("the same, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
-    SHARED_STORE("two new clusters have the store of a lost one: neither gets its snapshots"),
+    SHARED_STORE("two new clusters have the store of a lost one: at most one gets its snapshots"),
     SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
     SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
     SECURE_MAJORITY("with ACLs and TLS, 2 of 3 servers are terminated and replaced"),
