@@ -223,12 +223,12 @@ variable "quorum_recovery" {
 }
 
 variable "snapshot_restore" {
-  description = "`advise`, `auto` or `off`: who [restores a lost cluster](../docs/snapshots.md). Without it `advise`."
+  description = "`advise`, `auto` or `off`: who [restores a lost cluster](../docs/snapshots.md). Without it `auto`."
   type        = string
   default     = null
 
   validation {
-    condition     = contains(["advise", "auto", "off"], coalesce(var.snapshot_restore, "advise"))
+    condition     = contains(["advise", "auto", "off"], coalesce(var.snapshot_restore, "auto"))
     error_message = "The mode must be one of advise, auto, off."
   }
 }

@@ -54,7 +54,10 @@ final class ProtectionsPlanTest {
             SNAPSHOTS  | CONSUL_SNAPSHOT_URL=s3://bucket AWS_ENDPOINT_URL_S3=ftp://x | not working: AWS_ENDPOINT_URL_S3
             SNAPSHOTS  | CONSUL_SNAPSHOT_INTERVAL=1h                      | not working: CONSUL_SNAPSHOT_URL is not set
             SNAPSHOTS  | STORE CONSUL_SERVER=false CONSUL_LAUNCHER_MODE=exec | off: it is for servers
-            RESTORE    | STORE                                            | on: advise
+            RESTORE    | TAG STORE                                        | on: auto
+            RESTORE    | STORE                                            | off: it can't work without TAG_KEY
+            RESTORE    | STORE CONSUL_SNAPSHOT_RESTORE=auto               | not working: it can't work without TAG_KEY
+            RESTORE    | STORE CONSUL_SNAPSHOT_RESTORE=advise             | on: advise
             RESTORE    | CONSUL_SNAPSHOT_RESTORE=off                      | off: CONSUL_SNAPSHOT_RESTORE=off
             RESTORE    | CONSUL_SNAPSHOT_RESTORE=auto                     | not working: CONSUL_SNAPSHOT_URL is not set
             RESTORE    | TAG STORE CONSUL_SNAPSHOT_RESTORE=yes            | not working: CONSUL_SNAPSHOT_RESTORE

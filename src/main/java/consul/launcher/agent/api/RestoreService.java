@@ -3,9 +3,11 @@ package consul.launcher.agent.api;
 import static consul.launcher.agent.api.ApiRequest.get;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.common.log.UrlMasker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /// The service `consul-restore`. The leader of a new cluster registers it to tell all agents that a snapshot may still
@@ -67,6 +69,16 @@ public record RestoreService(ConsulClient agent) {
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
+    }
+
+    /// Why the leader's operator hasn't restored, with the user's next step. The operator keeps that in the notes of
+    /// the [SnapshotService]. Empty if those can't be read.
+    public Optional<String> findObstacle() {
+        return read("/v1/health/service/" + SnapshotService.SERVICE + "?leader").toOptional().orElse(List.of()).stream()
+                .flatMap(entry -> entry.path("Checks").valueStream())
+                .filter(check -> check.path("CheckID").asText().equals(SnapshotService.SERVICE))
+                .map(check -> UrlMasker.inText(check.path("Notes").asText()))
+                .findFirst();
     }
 
     private Lookup lookUp() {

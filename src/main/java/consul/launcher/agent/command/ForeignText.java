@@ -48,6 +48,11 @@ public final class ForeignText {
         return cut(oneLine(name), LONGEST);
     }
 
+    /// A message of another launcher, whose last words are the user's next step.
+    public static String ofMessage(String message) {
+        return oneLine(message);
+    }
+
     private static String oneLine(String text) {
         String spaced = SPACE.matcher(cut(text, LONGEST_INPUT)).replaceAll(" ");
         return CONTROL.matcher(spaced).replaceAll("").strip();

@@ -1,6 +1,7 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.common.protocol.Prerequisite.Observation;
+import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.watch.protection.Observations;
@@ -96,12 +97,12 @@ final class ProtectionExam {
         }
     }
 
-    /// Whether the protection would just be off, if no variable repeated the default mode `advise`.
+    /// Whether the protection would just be off, if no variable had the mode `advise`, which asks for no action.
     private boolean isOffByDefault(Protection protection) {
         ProtectionSetup agent = setup.agent();
         Map<String, String> unset = new HashMap<>();
         for (var mode : List.of(Variables.CONSUL_QUORUM_RECOVERY, Variables.CONSUL_SNAPSHOT_RESTORE)) {
-            if (agent.variables().environment().value(mode).equals(Optional.of(mode.defaultValue()))) {
+            if (agent.variables().environment().value(mode).equals(Optional.of(RecoveryMode.ADVISE))) {
                 unset.put(mode.name(), "");
             }
         }

@@ -31,9 +31,7 @@ public record AgentObserver(TargetAgent target, ConsulClient agent) {
 
     /// For a caller that has asked the agent for its leader.
     public AgentObservation take(ApiAnswer<String> leader, Duration tokenPatience) {
-        AgentObservation seen = AgentObservation.of(leader)
-                .withRestorePending(isMarkedForRestore())
-                .withFault(faultOfServer());
+        AgentObservation seen = AgentObservation.of(leader).withFault(faultOfServer());
         if (Readiness.obstacle(seen).isPresent()) {
             return seen;
         }
@@ -44,8 +42,8 @@ public record AgentObserver(TargetAgent target, ConsulClient agent) {
         if (awaitsRestartWithoutCache()) {
             return withRead.withFault(Optional.of(AgentCondition.RESTARTING));
         }
-        RestoreService.Lookup restore = new RestoreService(agent).find(tokenPatience);
-        return withRead.withRestorePending(restore == RestoreService.Lookup.REGISTERED);
+        return withRead.withRestorePending(isMarkedForRestore()
+                || new RestoreService(agent).find(tokenPatience) == RestoreService.Lookup.REGISTERED);
     }
 
     /// The launcher may not have polled since the client joined, so this makes the launcher's lookup.

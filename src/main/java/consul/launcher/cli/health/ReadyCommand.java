@@ -3,12 +3,14 @@ package consul.launcher.cli.health;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
+import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.ReadyFile;
+import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
@@ -57,11 +59,22 @@ public final class ReadyCommand implements Callable<Integer> {
         TargetAgent target = TargetAgent.find(context);
         try {
             ConsulClient agent = target.client(settings, TIMEOUT);
-            Optional<String> problem = Readiness.problem(new AgentObserver(target, agent).take(tokenPatience));
+            AgentObservation seen = new AgentObserver(target, agent).take(tokenPatience);
+            if (seen.awaitsRestore()) {
+                return Optional.of(RestoreService.TEXT + ": " + stateOfRestore(agent));
+            }
+            Optional<String> problem = Readiness.problem(seen);
             return voter ? problem.or(() -> problemOfVote(agent)) : problem;
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static String stateOfRestore(ConsulClient agent) {
+        return new RestoreService(agent)
+                .findObstacle()
+                .map(ForeignText::ofMessage)
+                .orElse("if this lasts, run 'consul-launcher recovery status' on the leader");
     }
 
     private static Optional<String> problemOfVote(ConsulClient agent) {

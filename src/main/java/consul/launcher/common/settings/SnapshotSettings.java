@@ -52,7 +52,7 @@ public record SnapshotSettings(
                 readLocation(environment),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_INTERVAL),
                 environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RETAIN, 0),
-                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_RESTORE),
+                environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RESTORE, RecoveryMode.ADVISE),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_OVERWRITE));
     }
 

@@ -27,7 +27,6 @@ public final class Variables {
     private static final String REGION_REMEDY =
             "set it to a region such as eu-west-1; one that isn't AWS's own needs AWS_ENDPOINT_URL_EC2";
     private static final String METADATA_URL_REMEDY = "set it to a URL such as http://169.254.169.254, or unset it";
-    private static final String RECOVERY_MODE_REMEDY = "set it to advise (the default), auto or off";
     private static final String ENDPOINT_REMEDY =
             "set it to a URL such as https://ec2.eu-central-1.amazonaws.com, or unset it";
     private static final String HOOK_REMEDY =
@@ -443,7 +442,7 @@ public final class Variables {
                     "CONSUL_QUORUM_RECOVERY", ValueTypes.oneOf(RecoveryMode.class), Part.RECOVERY)
             .byDefault("advise")
             .meaning("what to do about a [lost quorum](recovery.md)")
-            .remedy(RECOVERY_MODE_REMEDY)
+            .remedy("set it to advise (the default), auto or off")
             .addTo(ALL);
 
     public static final Variable<Duration> CONSUL_QUORUM_RECOVERY_CONFIRM = declare(
@@ -489,10 +488,10 @@ public final class Variables {
 
     public static final Variable<RecoveryMode> CONSUL_SNAPSHOT_RESTORE = declare(
                     "CONSUL_SNAPSHOT_RESTORE", ValueTypes.oneOf(RecoveryMode.class), Part.SNAPSHOT)
-            .byDefault("advise")
+            .byDefault("auto")
             .meaning("whether the launcher restores the newest snapshot after the loss of all servers, or only"
                     + " advises it")
-            .remedy(RECOVERY_MODE_REMEDY)
+            .remedy("set it to auto (the default), advise or off")
             .ifWrong("no snapshot is restored automatically")
             .addTo(ALL);
 

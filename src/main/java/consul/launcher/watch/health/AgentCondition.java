@@ -4,7 +4,7 @@ import consul.launcher.agent.api.AclRule;
 
 /// The result of one check of the local agent, as far as the container's health check depends on it.
 public enum AgentCondition {
-    /// A client is ready. A server is ready, and has been seen to vote.
+    /// The agent is ready, or only waits for a restore. A server has also been seen to vote.
     WORKING("the agent works"),
 
     /// This happens with a full or slow disk, with a sealed log store, and while a new server receives the cluster's

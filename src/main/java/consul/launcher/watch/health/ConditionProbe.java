@@ -50,7 +50,7 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
         if (seen.hasLeader() && seen.fault().isPresent()) {
             return seen.fault().get();
         }
-        if (Readiness.isReady(seen)) {
+        if (Readiness.works(seen)) {
             return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();
         }
         return switch (agent.liveness(LIVENESS_TIMEOUT)) {

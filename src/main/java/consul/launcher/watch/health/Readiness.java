@@ -21,10 +21,20 @@ public final class Readiness {
         return problem(seen).isEmpty();
     }
 
-    /// An agent is ready if it has no [#obstacle], and its requests reach the leader that it names. Knowing the leader
+    /// An agent is ready if it [#works], and no snapshot may still be restored into its cluster.
+    public static Optional<String> problem(AgentObservation seen) {
+        Optional<String> restore = seen.awaitsRestore() ? Optional.of(RestoreService.TEXT) : Optional.empty();
+        return problemOfAgent(seen).or(() -> restore);
+    }
+
+    public static boolean works(AgentObservation seen) {
+        return problemOfAgent(seen).isEmpty();
+    }
+
+    /// An agent works if it has no [#obstacle], and its requests reach the leader that it names. Knowing the leader
     /// isn't enough: a server learns the leader from raft, but forwards requests over a separate connection, and
     /// only to a member of its gossip pool.
-    public static Optional<String> problem(AgentObservation seen) {
+    private static Optional<String> problemOfAgent(AgentObservation seen) {
         Optional<String> obstacle = obstacle(seen);
         if (obstacle.isPresent()) {
             return obstacle;
@@ -41,9 +51,6 @@ public final class Readiness {
 
     /// A reason why the agent isn't ready that is known without any request to the leader.
     public static Optional<String> obstacle(AgentObservation seen) {
-        if (seen.awaitsRestore()) {
-            return Optional.of(RestoreService.TEXT);
-        }
         if (seen.fault().isPresent()) {
             return seen.fault().map(AgentCondition::text);
         }

@@ -153,8 +153,10 @@ public final class ProtectionRules {
             return onUnless(fault, "advise");
         }
         // Only EC2 can prove that the cluster from which the snapshots were taken is lost.
-        Optional<String> faultOfAuto = fault.or(this::withoutInstances)
-                .or(() -> wrongValueIn(Part.EC2_API))
+        if (fault.isEmpty() && withoutInstances().isPresent()) {
+            return unavailable(Protection.RESTORE, withoutInstances().get());
+        }
+        Optional<String> faultOfAuto = fault.or(() -> wrongValueIn(Part.EC2_API))
                 .or(this::closedApi)
                 .or(() -> observed.faultOf(SEARCH_BY_TAG));
         return onUnless(faultOfAuto, "auto");

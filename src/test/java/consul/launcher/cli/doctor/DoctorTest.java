@@ -229,7 +229,7 @@ final class DoctorTest {
         "CONSUL_SNAPSHOT_RESTORE=advise CONSUL_LAUNCHER_MODE=exec, restore, 0",
         "CONSUL_QUORUM_RECOVERY=auto CONSUL_LAUNCHER_MODE=exec, recovery, 1"
     })
-    void onlyWarnsOfAProtectionWhoseVariableRepeatsTheDefault(String changes, String thing, int exitCode) {
+    void onlyWarnsOfAProtectionWhoseVariableAsksOnlyForAdvice(String changes, String thing, int exitCode) {
         change("CONSUL_SERVER=true BOOTSTRAP_EXPECT=1 " + changes);
 
         assertEquals(exitCode, doctor(), this::said);

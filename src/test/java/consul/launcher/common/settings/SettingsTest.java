@@ -109,7 +109,7 @@ final class SettingsTest {
             snapshot.location       | none
             snapshot.interval       | PT1H
             snapshot.retain         | 30
-            snapshot.restore        | ADVISE
+            snapshot.restore        | AUTO
             """)
     void hasADefault(String part, String expected) throws Exception {
         assertEquals(expected, value(settings(""), part));
@@ -162,7 +162,7 @@ final class SettingsTest {
             CONSUL_SNAPSHOT_URL | s3://,s3://b,http://b-1/p,file://backup,/backup | set it to s3://bucket/prefix, with ?sse=aws:kms behind it if uploads must say so, or to file:///path
             CONSUL_SNAPSHOT_INTERVAL | 0,999ms,x      | set it to a time of at least 1s, for example 30m or 1h
             CONSUL_SNAPSHOT_RETAIN   | -1,x,1.5       | set it to how many snapshots are kept, or to 0 for all
-            CONSUL_SNAPSHOT_RESTORE  | yes            | set it to advise (the default), auto or off
+            CONSUL_SNAPSHOT_RESTORE  | yes            | set it to auto (the default), advise or off
             CONSUL_QUORUM_RECOVERY_CONFIRM | 9s,9999ms | set it to a time of at least 10s, for example 60s or 2m
             CONSUL_QUORUM_RECOVERY_MAX_LOSS | -1s,s,10 x,10y | set it to a time such as 30s or 5m, or to any
             """)
@@ -174,7 +174,7 @@ final class SettingsTest {
             assertEquals(List.of(name + " is '" + value.replace('~', '\n') + "': " + remedy), lines(settings), value);
             assertEquals(unset.recovery(), settings.recovery());
             assertEquals(unset.snapshot().location(), settings.snapshot().location());
-            assertEquals(unset.snapshot().restore(), settings.snapshot().restore());
+            assertEquals(name.endsWith("_RESTORE"), settings.snapshot().restore() == RecoveryMode.ADVISE);
             assertEquals(unset.ec2Api(), settings.ec2Api());
             assertEquals(unset.consulApi(), settings.consulApi());
         }
