@@ -12,6 +12,7 @@ import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Recorder;
 import consul.launcher.testkit.Recorder.Call;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.TestDirectory;
 import consul.launcher.testkit.Unchecked;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -472,6 +473,7 @@ final class Scenario implements AutoCloseable {
 
     @Override
     public void close() {
+        TestDirectory.endProcessesOf(home);
         Unchecked.delete(home);
     }
 

@@ -1,6 +1,7 @@
 package consul.launcher.watch.dispatch;
 
 import static consul.launcher.testkit.Unchecked.io;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -282,7 +283,8 @@ final class DispatcherProcessIT {
     /// The data directory stands in for `/proc`.
     private void runUntilKilledForThrashing() {
         room = OperatorRoom.tight(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> {
-            io(() -> Files.writeString(data.resolve(pids().getLast() + "/io"), "read_bytes: 900000000"));
+            // Creates no file, since this thread may outlast the test.
+            io(() -> Files.writeString(data.resolve(pids().getLast() + "/io"), "read_bytes: 900000000", WRITE));
             return true;
         }));
         run("mkdir $$; echo 'read_bytes: 800000000' >$$/io; hang", PATIENT);
