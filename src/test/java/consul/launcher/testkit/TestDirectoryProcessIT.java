@@ -29,7 +29,8 @@ final class TestDirectoryProcessIT {
 
     @Test
     void endsAnOrphanThatWorksInTheDirectory() {
-        leaveOrphan(Command.of("sh", "-c", "sleep 600 >/dev/null 2>&1 & echo $!").in(directory));
+        leaveOrphan(
+                Command.of("sh", "-c", "sleep 600 >/dev/null 2>&1 & echo $!").in(directory));
     }
 
     @Test

@@ -21,6 +21,9 @@ import java.util.Set;
 /// @param agent client of the agent that is asked
 public record StateClient(ConsulClient agent) {
 
+    /// The beginning of all KV keys that the launcher writes.
+    public static final String KEY_PREFIX = "consul-launcher/";
+
     /// The KV key of the cluster's id, which is written with the cluster's first snapshot. If the key exists, no
     /// snapshot is restored automatically.
     public static final String CLUSTER_ID = "consul-launcher/cluster";
@@ -34,7 +37,7 @@ public record StateClient(ConsulClient agent) {
     public static final String RESTORE_WAITS = "consul-launcher/restore-waits";
 
     /// The ACL rule for the launcher's keys.
-    public static final String KEYS = AclRule.text("key_prefix", "consul-launcher/", "write");
+    public static final String KEYS = AclRule.text("key_prefix", KEY_PREFIX, "write");
 
     private static final String SESSIONS = AclRule.text("session_prefix", "", "write");
 

@@ -11,8 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Refuses a snapshot that the launcher didn't name, such as a file from `consul snapshot save`. The launcher reads the
-/// time, the datacenter and the checksum from a snapshot's name, so for such a file it points to Consul's own command.
+/// A snapshot without a [SnapshotName], such as a file from `consul snapshot save`. The launcher reads the time, the
+/// datacenter and the checksum from that name. So only `export` takes such a file, and the other commands point to
+/// Consul's own.
 final class ImportedSnapshot {
 
     private ImportedSnapshot() {}
@@ -21,10 +22,7 @@ final class ImportedSnapshot {
     ///
     /// @param command `restore` or `inspect`
     static void refuse(String name, String command, SnapshotSettings settings) {
-        if (name.equals(SnapshotAccess.LATEST) || SnapshotName.parse(name).isPresent()) {
-            return;
-        }
-        Optional<Path> file = findFile(name, settings);
+        Optional<Path> file = file(name, "consul snapshot " + command, settings);
         if (file.isPresent()) {
             String instead = LaunchPlan.shown(
                     List.of("consul", "snapshot", command, file.get().toString()));
@@ -32,12 +30,24 @@ final class ImportedSnapshot {
                     LaunchException.FAILED,
                     name + " is a file, not a name from consul-launcher snapshot list; run: " + instead);
         }
-        throw new LaunchException(
-                LaunchException.FAILED,
-                "there is no snapshot " + UrlMasker.inText(name)
-                        + ": consul-launcher snapshot list shows those that the launcher took;"
-                        + " if consul snapshot save made it, copy it here and run: consul snapshot " + command
-                        + " FILE");
+    }
+
+    /// The file that a name stands for; empty for the name of a stored snapshot. Throws if it is neither.
+    ///
+    /// @param command what takes such a file
+    static Optional<Path> file(String name, String command, SnapshotSettings settings) {
+        if (name.equals(SnapshotAccess.LATEST) || SnapshotName.parse(name).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Path> file = findFile(name, settings);
+        if (file.isEmpty()) {
+            throw new LaunchException(
+                    LaunchException.FAILED,
+                    "there is no snapshot " + UrlMasker.inText(name)
+                            + ": consul-launcher snapshot list shows those that the launcher took;"
+                            + " if it is a file elsewhere, copy it here and run: " + command + " FILE");
+        }
+        return file;
     }
 
     /// Looks in the working directory, then in the store's directory.

@@ -11,14 +11,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The options and help of `snapshot`. It works on any machine with an agent; `list` and `inspect` need none.
+/// The options and help of `snapshot`. It works on any machine; only `save` and `restore` need an agent.
 @Command(
         name = "snapshot",
         customSynopsis = {
             "consul-launcher snapshot save, list [--json],",
-            "inspect [--json] [NAME|latest], or restore [--yes] [--as-is] [NAME|latest]"
+            "inspect [--json] [NAME|latest], export [NAME|latest] [--prefix PREFIX],",
+            "or restore [--yes] [--as-is] [NAME|latest]"
         },
-        description = {"Save, list, inspect and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
+        description = {"Save, list, inspect, export and restore snapshots.", "They are stored at CONSUL_SNAPSHOT_URL."})
 public record SnapshotCommand(LauncherContext context) {
 
     static final class Format {
@@ -73,6 +74,22 @@ public record SnapshotCommand(LauncherContext context) {
                         SnapshotText.details(snapshot, archive, context.clock().instant()));
             }
         }
+    }
+
+    @Command(
+            name = "export",
+            customSynopsis = "consul-launcher snapshot export [NAME|latest] [--prefix PREFIX]",
+            description = "Print a snapshot's keys as JSON, for consul kv import.")
+    void export(
+            @Option(
+                            names = {"--prefix", "-prefix"},
+                            paramLabel = "PREFIX",
+                            defaultValue = "",
+                            description = "Print only the keys that begin with PREFIX.")
+                    String prefix,
+            @Mixin Selection selection)
+            throws IOException {
+        new SnapshotExport(context, prefix).run(selection.name);
     }
 
     @Command(

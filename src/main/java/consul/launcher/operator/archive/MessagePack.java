@@ -2,6 +2,7 @@ package consul.launcher.operator.archive;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import okio.Buffer;
 import okio.BufferedSink;
 import okio.BufferedSource;
@@ -28,6 +29,11 @@ final class MessagePack {
 
         private boolean isText() {
             return (type >= 0xa0 && type < 0xc0) || (type >= 0xd9 && type <= 0xdb);
+        }
+
+        /// Go writes a slice of bytes as str or as bin, and one that is empty also as nil.
+        private boolean isBytes() {
+            return isText() || type == 0xc0 || (type >= 0xc4 && type <= 0xc6);
         }
     }
 
@@ -74,6 +80,23 @@ final class MessagePack {
     static Optional<String> text(ByteString packed) throws IOException {
         Buffer in = new Buffer().write(packed);
         return copyHead(in, new Buffer()).isText() ? Optional.of(in.readUtf8()) : Optional.empty();
+    }
+
+    /// The bytes of a packed value; empty if that is of another type.
+    static Optional<Buffer> bytes(ByteString packed) throws IOException {
+        Buffer in = new Buffer().write(packed);
+        return copyHead(in, new Buffer()).isBytes() ? Optional.of(in) : Optional.empty();
+    }
+
+    /// The 64 bits of a packed positive fixint or uint; empty if the value is of another type.
+    static OptionalLong unsigned(ByteString packed) throws IOException {
+        Buffer in = new Buffer().write(packed);
+        Head head = copyHead(in, new Buffer());
+        if (head.type() < 0x80) {
+            return OptionalLong.of(head.type());
+        }
+        boolean isUint = head.type() >= 0xcc && head.type() <= 0xcf;
+        return isUint ? OptionalLong.of(copyNumber(in, new Buffer(), (int) head.bytes())) : OptionalLong.empty();
     }
 
     /// Packs up to 31 ASCII characters as fixstr.

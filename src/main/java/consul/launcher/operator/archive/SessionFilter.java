@@ -1,6 +1,9 @@
 package consul.launcher.operator.archive;
 
-import java.io.EOFException;
+import static consul.launcher.operator.archive.StateReader.KEY;
+import static consul.launcher.operator.archive.StateReader.PREPARED_QUERY;
+import static consul.launcher.operator.archive.StateReader.SESSION;
+
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.LongStream;
@@ -12,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// Copies one `state.bin` as it would be if every session had ended. The rules are those of `deleteSessionTxn` in
 /// Consul's `agent/consul/state/session.go`. All other entries stay the same, byte for byte.
 public final class SessionFilter {
-
-    // Kinds of entries, as in StateReader.
-    private static final int KEY = 2;
-    private static final int SESSION = 3;
-    private static final int PREPARED_QUERY = 7;
 
     private final BufferedSource in;
     private final BufferedSink out;
@@ -44,15 +42,7 @@ public final class SessionFilter {
     }
 
     Ended copy() throws IOException {
-        try {
-            // The header.
-            MessagePack.copyValue(in, out);
-            while (!in.exhausted()) {
-                copyEntry(in.readByte());
-            }
-        } catch (EOFException e) {
-            throw new UnknownFormatException("its state is no sequence of MessagePack entries");
-        }
+        StateReader.forEachEntry(in, out, this::copyEntry);
         return new Ended(sessions, releasedKeys, deletedKeys, deletedQueries);
     }
 

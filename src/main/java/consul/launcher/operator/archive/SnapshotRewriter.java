@@ -5,7 +5,6 @@ import static consul.launcher.operator.archive.SnapshotArchive.STATE;
 import static consul.launcher.operator.archive.SnapshotArchive.SUMS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.common.json.Json;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -16,12 +15,9 @@ import okio.BufferedSource;
 import okio.ByteString;
 import okio.ForwardingSink;
 import okio.GzipSink;
-import okio.GzipSource;
 import okio.HashingSink;
 import okio.Okio;
 import okio.Sink;
-import okio.Source;
-import org.jspecify.annotations.Nullable;
 
 /// Copies one verified snapshot in one pass, through the [SessionFilter], with another raft index and [RootsIndex].
 ///
@@ -29,15 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// size, which is known only at the end. So that header is a gzip member of its own, and is overwritten then.
 public final class SnapshotRewriter {
 
-    /// The only version of raft's snapshot format since Consul 0.7.
-    private static final int VERSION = 1;
-
     private record State(long size, ByteString sha256, SessionFilter.Ended ended) {}
 
     private final long index;
-
-    private ObjectNode meta = Json.newObject();
-    private @Nullable State state;
 
     public SnapshotRewriter(long index) {
         this.index = index;
@@ -45,12 +35,12 @@ public final class SnapshotRewriter {
 
     public SessionFilter.Ended copy(Path from, Path to) throws IOException {
         State copied;
-        try (BufferedSource in = Okio.buffer(new GzipSource(Okio.source(from)));
-                BufferedSink file = Okio.buffer(Okio.sink(to))) {
+        try (BufferedSink file = Okio.buffer(Okio.sink(to))) {
             file.write(stateHeader(0));
             try (BufferedSink out = gzipMember(file)) {
-                Tar.forEachFile(in, (name, content) -> visit(name, content, out));
-                copied = writeRest(out);
+                VerifiedArchive.Contents<State> read = VerifiedArchive.read(from, state -> copyState(state, out));
+                copied = read.state();
+                writeRest(read.meta(), copied, out);
             }
         }
         try (RandomAccessFile file = new RandomAccessFile(to.toFile(), "rw")) {
@@ -59,32 +49,18 @@ public final class SnapshotRewriter {
         return copied.ended();
     }
 
-    private void visit(String name, Source content, BufferedSink out) throws IOException {
-        if (name.equals(META)) {
-            String text = SnapshotArchive.text(Okio.buffer(content));
-            meta = Json.objectOrMissing(text) instanceof ObjectNode object ? object : Json.newObject();
-        } else if (name.equals(STATE) && state == null) {
-            state = copyState(content, out);
-        } else if (!name.equals(SUMS)) {
-            throw new UnknownFormatException("its archive has a further file");
-        }
-    }
-
-    private State copyState(Source content, BufferedSink out) throws IOException {
+    private State copyState(BufferedSource state, BufferedSink out) throws IOException {
         Counter counter = new Counter(out);
         HashingSink hashed = HashingSink.sha256(counter);
         BufferedSink filtered = Okio.buffer(hashed);
-        SessionFilter.Ended ended = new SessionFilter(Okio.buffer(content), filtered, index).copy();
+        SessionFilter.Ended ended = new SessionFilter(state, filtered, index).copy();
         RootsIndex.append(filtered, index);
         filtered.emit();
         return new State(counter.bytes, hashed.hash(), ended);
     }
 
     /// Writes what follows the state. Consul takes the files in any order.
-    private State writeRest(BufferedSink out) throws IOException {
-        if (state == null || meta.path("Version").asInt() != VERSION) {
-            throw new UnknownFormatException("it isn't of version " + VERSION);
-        }
+    private void writeRest(ObjectNode meta, State state, BufferedSink out) throws IOException {
         meta.put("Index", index);
         meta.put("Size", state.size());
         ByteString metaFile = ByteString.encodeUtf8(meta + "\n");
@@ -95,7 +71,6 @@ public final class SnapshotRewriter {
         Tar.writeFile(out, META, metaFile);
         Tar.writeFile(out, SUMS, ByteString.encodeUtf8(sums));
         Tar.writeEnd(out);
-        return state;
     }
 
     /// Equally long for any size.

@@ -65,12 +65,20 @@ final class StateEntry {
                 .orElseThrow(() -> new UnknownFormatException("a field " + name + " is no text"));
     }
 
+    /// The bytes or the string in a field that must exist.
+    Buffer bytes(String name) throws IOException {
+        return MessagePack.bytes(required(name).value())
+                .orElseThrow(() -> new UnknownFormatException("a field " + name + " has no bytes"));
+    }
+
+    /// The unsigned 64 bits in a field that must exist.
+    long unsigned(String name) throws IOException {
+        return MessagePack.unsigned(required(name).value())
+                .orElseThrow(() -> new UnknownFormatException("a field " + name + " is no unsigned number"));
+    }
+
     void replace(String name, ByteString packed) throws UnknownFormatException {
-        Field field = fields.get(name);
-        if (field == null) {
-            throw new UnknownFormatException("an entry has no field " + name);
-        }
-        fields.put(name, new Field(field.name(), packed));
+        fields.put(name, new Field(required(name).name(), packed));
     }
 
     void writeTo(BufferedSink state) throws IOException {
@@ -79,6 +87,14 @@ final class StateEntry {
             state.write(field.name());
             state.write(field.value());
         }
+    }
+
+    private Field required(String name) throws UnknownFormatException {
+        Field field = fields.get(name);
+        if (field == null) {
+            throw new UnknownFormatException("an entry has no field " + name);
+        }
+        return field;
     }
 
     private static ByteString takeValue(Buffer packed) throws IOException {

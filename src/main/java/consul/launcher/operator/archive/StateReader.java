@@ -9,7 +9,7 @@ import okio.BufferedSink;
 import okio.BufferedSource;
 import okio.Okio;
 
-/// Counts the entries of `state.bin`: a header, and for each entry a byte that says its kind, and its value. Header and
+/// Reads the entries of `state.bin`: a header, and for each entry a byte that says its kind, and its value. Header and
 /// values are [MessagePack].
 public final class StateReader {
 
@@ -24,25 +24,44 @@ public final class StateReader {
             UpdateManualVirtualIP Census FeatureGate
             """.split("\\s+"));
 
+    static final int KEY = 2;
+    static final int SESSION = 3;
+    static final int PREPARED_QUERY = 7;
+
     /// The name of any other kind, before its number.
     public static final String UNKNOWN = "Unknown";
 
     /// The bit of a kind that lets an older Consul ignore the entry.
     private static final int OPTIONAL = 0x80;
 
+    interface Visitor {
+        /// Must read the entry's value from the state.
+        void visit(int kind) throws IOException;
+    }
+
     private StateReader() {}
+
+    /// @param header gets a copy of the state's header
+    static void forEachEntry(BufferedSource state, BufferedSink header, Visitor visitor) throws IOException {
+        try {
+            MessagePack.copyValue(state, header);
+            while (!state.exhausted()) {
+                visitor.visit(Byte.toUnsignedInt(state.readByte()));
+            }
+        } catch (EOFException e) {
+            throw new UnknownFormatException("its state is no sequence of MessagePack entries");
+        }
+    }
 
     /// Counts the entries of each kind; empty if the state has another format.
     public static Map<String, Long> count(BufferedSource state) throws IOException {
         long[] counts = new long[OPTIONAL];
         try (BufferedSink nowhere = Okio.buffer(Okio.blackhole())) {
-            MessagePack.copyValue(state, nowhere);
-            while (!state.exhausted()) {
-                int kind = Byte.toUnsignedInt(state.readByte());
+            forEachEntry(state, nowhere, kind -> {
                 counts[kind & ~OPTIONAL]++;
                 MessagePack.copyValue(state, nowhere);
-            }
-        } catch (EOFException e) {
+            });
+        } catch (UnknownFormatException e) {
             return Map.of();
         }
         Map<String, Long> entries = new LinkedHashMap<>();

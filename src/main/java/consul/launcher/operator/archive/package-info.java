@@ -1,4 +1,4 @@
-/// Reads, verifies and rewrites the archive format of Consul's snapshots.
+/// Reads, verifies and rewrites the archive format of Consul's snapshots, and exports their keys.
 @NullMarked
 package consul.launcher.operator.archive;
 

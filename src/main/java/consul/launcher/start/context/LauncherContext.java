@@ -66,6 +66,12 @@ public record LauncherContext(
         return new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
     }
 
+    /// The same context, but what is printed goes nowhere.
+    public LauncherContext withoutOutput() {
+        var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return new LauncherContext(settings, in, nowhere, log, clock, proc, etc, runner, metadata);
+    }
+
     /// The user and the capabilities of the launcher itself.
     public ProcessCredentials credentials() {
         return ProcessCredentials.read(proc.resolve("self/status"));
