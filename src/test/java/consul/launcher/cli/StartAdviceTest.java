@@ -65,6 +65,7 @@ final class StartAdviceTest {
             anonymous volume    | -                             | 1       |
             anonymous volume    | ECS_CONTAINER_METADATA_URI_V4 | 1       | each deployment starts empty
             anonymous volume    | ECS_CONTAINER_METADATA_URI_V4 | 3       |
+            task's volume       | ECS_CONTAINER_METADATA_URI_V4 | 1       | mount a volume with a sourcePath
             named volume        | AWS_EXECUTION_ENV             | 1       | mount an EFS volume
             efs                 | AWS_EXECUTION_ENV             | 1       |
             """)
@@ -74,6 +75,7 @@ final class StartAdviceTest {
         String mount = switch (place) {
             case "named volume" -> "/volumes/consul/_data " + data + " rw - ext4";
             case "anonymous volume" -> "/volumes/" + "0f".repeat(32) + "/_data " + data + " rw shared:1 - ext4";
+            case "task's volume" -> "/volumes/ecs-consul-7-data-" + "0f".repeat(10) + "/_data " + data + " rw - ext4";
             case "efs" -> "/ " + data + " rw - nfs4";
             default -> "/ /proc rw - proc";
         };

@@ -21,9 +21,10 @@ public record Mounts(List<Mount> all) {
             return point.getNameCount() == 0 && (type.equals("overlay") || !source.equals("/"));
         }
 
-        /// Whether Docker has made it for an image's `VOLUME`, under a random name.
+        /// Whether Docker has made it under a random name: for an image's `VOLUME`, or for an ECS task's volume
+        /// without `sourcePath`.
         public boolean isAnonymousVolume() {
-            return source.matches(".*/[0-9a-f]{64}/_data");
+            return source.matches(".*/([0-9a-f]{64}|ecs-[^/]+-[0-9a-f]{20})/_data");
         }
     }
 

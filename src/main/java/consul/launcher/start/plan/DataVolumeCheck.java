@@ -30,7 +30,7 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
         if (!bootstrapsAlone || !endsWithTask(mount)) {
             return Optional.empty();
         }
-        String volume = isFargate() ? "an EFS volume" : "a volume";
+        String volume = isFargate() ? "an EFS volume" : "a volume with a sourcePath";
         return Optional.of("this server's data in " + data + " ends with the container, and it bootstraps a cluster by"
                 + " itself. If it is the only server, each deployment starts empty: save a snapshot, and then mount "
                 + volume + " there, or run three servers with BOOTSTRAP_EXPECT=3; see "
