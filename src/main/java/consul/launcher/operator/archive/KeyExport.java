@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Predicate;
-import okio.Buffer;
 import okio.BufferedSink;
 import okio.BufferedSource;
 import okio.Okio;
@@ -75,7 +74,7 @@ public final class KeyExport {
     }
 
     private void writeIfWanted(StateEntry entry) throws IOException {
-        String key = decode(entry.bytes("Key").readByteArray());
+        String key = decode(entry.bytes("Key"));
         if (!isWanted.test(key) || !isInDefaultScope(entry)) {
             return;
         }
@@ -83,9 +82,7 @@ public final class KeyExport {
         json.writeStringField("key", key);
         json.writeFieldName("flags");
         json.writeNumber(Long.toUnsignedString(entry.unsigned("Flags")));
-        json.writeFieldName("value");
-        Buffer value = entry.bytes("Value");
-        json.writeBinary(value.inputStream(), Math.toIntExact(value.size()));
+        json.writeBinaryField("value", entry.bytes("Value"));
         json.writeEndObject();
         written++;
     }

@@ -1,6 +1,8 @@
 package consul.launcher.operator.archive;
 
 import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 import okio.Buffer;
@@ -37,15 +39,45 @@ final class MessagePack {
         }
     }
 
+    /// A value as it was read, with its head. Each view of it is empty if the value is of another type.
+    record Value(Head head, ByteString packed) {
+
+        Optional<String> text() {
+            return head.isText() ? Optional.of(new String(content(), StandardCharsets.UTF_8)) : Optional.empty();
+        }
+
+        Optional<byte[]> bytes() {
+            return head.isBytes() ? Optional.of(content()) : Optional.empty();
+        }
+
+        /// The 64 bits of a positive fixint or a uint.
+        OptionalLong unsigned() {
+            if (head.type() < 0x80) {
+                return OptionalLong.of(head.type());
+            }
+            boolean isUint = head.type() >= 0xcc && head.type() <= 0xcf;
+            return isUint ? OptionalLong.of(new BigInteger(1, content()).longValue()) : OptionalLong.empty();
+        }
+
+        private byte[] content() {
+            byte[] content = new byte[Math.toIntExact(head.bytes())];
+            packed.copyInto(packed.size() - content.length, content, 0, content.length);
+            return content;
+        }
+    }
+
     private MessagePack() {}
 
-    /// Copies a value with all values in it.
-    static void copyValue(BufferedSource in, BufferedSink out) throws IOException {
-        for (long values = 1; values > 0; values--) {
+    /// Copies a value with all values in it, and returns its head.
+    static Head copyValue(BufferedSource in, BufferedSink out) throws IOException {
+        Head first = copyHead(in, out);
+        out.write(in, first.bytes());
+        for (long values = first.values(); values > 0; values--) {
             Head head = copyHead(in, out);
             out.write(in, head.bytes());
             values += head.values();
         }
+        return first;
     }
 
     static Head copyHead(BufferedSource in, BufferedSink out) throws IOException {
@@ -74,29 +106,6 @@ final class MessagePack {
             case 0xdf -> new Head(type, 0, 2 * copyNumber(in, out, 4));
             default -> headOfOneByte(type);
         };
-    }
-
-    /// The text of a packed value; empty if that is of another type.
-    static Optional<String> text(ByteString packed) throws IOException {
-        Buffer in = new Buffer().write(packed);
-        return copyHead(in, new Buffer()).isText() ? Optional.of(in.readUtf8()) : Optional.empty();
-    }
-
-    /// The bytes of a packed value; empty if that is of another type.
-    static Optional<Buffer> bytes(ByteString packed) throws IOException {
-        Buffer in = new Buffer().write(packed);
-        return copyHead(in, new Buffer()).isBytes() ? Optional.of(in) : Optional.empty();
-    }
-
-    /// The 64 bits of a packed positive fixint or uint; empty if the value is of another type.
-    static OptionalLong unsigned(ByteString packed) throws IOException {
-        Buffer in = new Buffer().write(packed);
-        Head head = copyHead(in, new Buffer());
-        if (head.type() < 0x80) {
-            return OptionalLong.of(head.type());
-        }
-        boolean isUint = head.type() >= 0xcc && head.type() <= 0xcf;
-        return isUint ? OptionalLong.of(copyNumber(in, new Buffer(), (int) head.bytes())) : OptionalLong.empty();
     }
 
     /// Packs up to 31 ASCII characters as fixstr.

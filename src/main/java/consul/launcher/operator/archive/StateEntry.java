@@ -1,9 +1,13 @@
 package consul.launcher.operator.archive;
 
+import consul.launcher.operator.archive.MessagePack.Value;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import okio.Buffer;
 import okio.BufferedSink;
 import okio.BufferedSource;
@@ -21,8 +25,14 @@ final class StateEntry {
     /// Consul's structs have about a dozen.
     private static final int MOST_FIELDS = 1000;
 
-    /// Name and value, both still encoded as MessagePack.
-    private record Field(ByteString name, ByteString value) {}
+    private record Field(Value name, Value value) {}
+
+    /// A value that is still in a buffer.
+    private record Copied(MessagePack.Head head, long size) {
+        Value takeFrom(Buffer packed) throws IOException {
+            return new Value(head, packed.readByteString(size));
+        }
+    }
 
     private final ByteString head;
     private final Map<String, Field> fields;
@@ -32,27 +42,40 @@ final class StateEntry {
         this.fields = fields;
     }
 
+    /// Parses each byte once, into one buffer. A buffer for each value nearly doubles the time of an export.
     static StateEntry read(BufferedSource state) throws IOException {
         Buffer packed = new Buffer();
+        Deque<Copied> values = new ArrayDeque<>();
+        long headSize;
         try (BufferedSink limited = Okio.buffer(new Limit(packed))) {
-            MessagePack.copyValue(state, limited);
+            MessagePack.Head map = MessagePack.copyHead(state, limited);
+            if (!map.isMap() || map.values() / 2 > MOST_FIELDS) {
+                throw new UnknownFormatException("an entry is no struct");
+            }
+            LongSupplier position = () -> packed.size() + limited.getBuffer().size();
+            headSize = position.getAsLong();
+            while (values.size() < map.values()) {
+                long start = position.getAsLong();
+                MessagePack.Head value = MessagePack.copyValue(state, limited);
+                values.add(new Copied(value, position.getAsLong() - start));
+            }
         }
-        Buffer head = new Buffer();
-        MessagePack.Head map = MessagePack.copyHead(packed, head);
-        long count = map.values() / 2;
-        if (!map.isMap() || count > MOST_FIELDS) {
-            throw new UnknownFormatException("an entry is no struct");
-        }
+        ByteString head = packed.readByteString(headSize);
+        return new StateEntry(head, takeFields(packed, values));
+    }
+
+    private static Map<String, Field> takeFields(Buffer packed, Deque<Copied> values) throws IOException {
         Map<String, Field> fields = new LinkedHashMap<>();
-        for (long i = 0; i < count; i++) {
-            Field field = new Field(takeValue(packed), takeValue(packed));
-            Optional<String> name = MessagePack.text(field.name());
+        while (!values.isEmpty()) {
+            Field field =
+                    new Field(values.remove().takeFrom(packed), values.remove().takeFrom(packed));
+            Optional<String> name = field.name().text();
             if (name.isEmpty() || fields.containsKey(name.get())) {
                 throw new UnknownFormatException("a field has no name of its own");
             }
             fields.put(name.get(), field);
         }
-        return new StateEntry(head.readByteString(), fields);
+        return fields;
     }
 
     /// The string in a field. A missing field counts as an empty string, as it does for Consul.
@@ -61,31 +84,35 @@ final class StateEntry {
         if (field == null) {
             return "";
         }
-        return MessagePack.text(field.value())
-                .orElseThrow(() -> new UnknownFormatException("a field " + name + " is no text"));
+        return field.value().text().orElseThrow(() -> new UnknownFormatException("a field " + name + " is no text"));
     }
 
     /// The bytes or the string in a field that must exist.
-    Buffer bytes(String name) throws IOException {
-        return MessagePack.bytes(required(name).value())
+    byte[] bytes(String name) throws IOException {
+        return required(name)
+                .value()
+                .bytes()
                 .orElseThrow(() -> new UnknownFormatException("a field " + name + " has no bytes"));
     }
 
     /// The unsigned 64 bits in a field that must exist.
     long unsigned(String name) throws IOException {
-        return MessagePack.unsigned(required(name).value())
+        return required(name)
+                .value()
+                .unsigned()
                 .orElseThrow(() -> new UnknownFormatException("a field " + name + " is no unsigned number"));
     }
 
-    void replace(String name, ByteString packed) throws UnknownFormatException {
-        fields.put(name, new Field(required(name).name(), packed));
+    void replace(String name, ByteString packed) throws IOException {
+        MessagePack.Head value = MessagePack.copyHead(new Buffer().write(packed), new Buffer());
+        fields.put(name, new Field(required(name).name(), new Value(value, packed)));
     }
 
     void writeTo(BufferedSink state) throws IOException {
         state.write(head);
         for (Field field : fields.values()) {
-            state.write(field.name());
-            state.write(field.value());
+            state.write(field.name().packed());
+            state.write(field.value().packed());
         }
     }
 
@@ -95,12 +122,6 @@ final class StateEntry {
             throw new UnknownFormatException("an entry has no field " + name);
         }
         return field;
-    }
-
-    private static ByteString takeValue(Buffer packed) throws IOException {
-        Buffer value = new Buffer();
-        MessagePack.copyValue(packed, value);
-        return value.readByteString();
     }
 
     /// Keeps an entry from filling the heap.
