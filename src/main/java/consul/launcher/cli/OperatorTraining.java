@@ -84,7 +84,7 @@ final class OperatorTraining {
             bucket.readText(NAME);
             bucket.download(NAME, file, _ -> {});
             bucket.upload(NAME, file, _ -> {});
-            bucket.list();
+            bucket.list(_ -> true);
             bucket.delete(NAME);
             bucket.readText(NAME);
         } finally {

@@ -66,6 +66,9 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             upload(agent, prepared.file());
             if (mayWrite) {
                 prepared.raisedIndex().ifPresent(indexes()::noteRestore);
+            } else {
+                context.print("This cluster saves nothing in that store. Only if the store's cluster is lost, "
+                        + access.ownership(agent).handOver() + ".\n");
             }
             context.print(prepared.changes() + "\n");
         }

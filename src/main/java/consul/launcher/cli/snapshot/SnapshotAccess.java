@@ -11,6 +11,7 @@ import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.schedule.StoreOwnership;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotSaver;
+import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.operator.store.TransferProgress;
@@ -19,6 +20,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// What the snapshot commands share: the store, the agent, and temporary files between the two.
@@ -65,10 +67,10 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     private StoredSnapshot named(String name) throws SnapshotException {
-        for (StoredSnapshot snapshot : store.listWithReplaced()) {
-            if (snapshot.name().toString().equals(name)) {
-                return snapshot;
-            }
+        Optional<SnapshotName> parsed = SnapshotName.parse(name);
+        Long size = store.find(name::equals).get(name);
+        if (parsed.isPresent() && size != null) {
+            return new StoredSnapshot(parsed.get(), size);
         }
         throw new LaunchException(
                 LaunchException.FAILED, "there is no snapshot " + name + ": consul-launcher snapshot list shows all");

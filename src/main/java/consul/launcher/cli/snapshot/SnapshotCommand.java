@@ -47,9 +47,9 @@ public record SnapshotCommand(LauncherContext context) {
             customSynopsis = "consul-launcher snapshot list [--json]",
             description = "List the stored snapshots, the newest first.")
     void list(@Mixin Format format) throws IOException {
-        List<StoredSnapshot> all = SnapshotAccess.open(context).store().list();
+        List<StoredSnapshot> all = SnapshotAccess.open(context).store().listAll();
         if (format.json) {
-            context.print(SnapshotJson.list(all));
+            SnapshotJson.printList(all, context.out());
         } else if (all.isEmpty()) {
             context.log().info("there is no snapshot");
         } else {

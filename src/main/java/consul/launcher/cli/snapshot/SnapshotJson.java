@@ -5,6 +5,8 @@ import consul.launcher.cli.terminal.JsonText;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoredSnapshot;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
@@ -24,8 +26,8 @@ final class SnapshotJson {
 
     private SnapshotJson() {}
 
-    static String list(List<StoredSnapshot> snapshots) {
-        return JsonText.of(snapshots.stream().map(SnapshotJson::summary).toList());
+    static void printList(List<StoredSnapshot> snapshots, PrintStream out) throws IOException {
+        JsonText.print(snapshots.stream().map(SnapshotJson::summary).toList(), out);
     }
 
     static String details(StoredSnapshot snapshot, SnapshotArchive archive) {

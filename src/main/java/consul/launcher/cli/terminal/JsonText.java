@@ -1,11 +1,14 @@
 package consul.launcher.cli.terminal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import consul.launcher.common.log.UrlMasker;
 import consul.launcher.watch.protection.Protections;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -25,15 +28,26 @@ public final class JsonText {
 
     /// @param value of maps, lists, records and simple values
     public static String of(Object value) {
-        JsonMapper mapper = JsonMapper.builder()
-                .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
-                .enable(SerializationFeature.INDENT_OUTPUT)
-                .build();
         try {
-            return mapper.writeValueAsString(value) + "\n";
+            return mapper().writeValueAsString(value) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("can't write " + value.getClass() + " as JSON", e);
         }
+    }
+
+    /// As [#of], for a value whose text may not fit into the heap.
+    public static void print(Object value, PrintStream out) throws IOException {
+        mapper().writeValue(out, value);
+        out.print("\n");
+        out.flush();
+    }
+
+    private static JsonMapper mapper() {
+        return JsonMapper.builder()
+                .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .build();
     }
 
     /// The state and the text of each protection, by its key.

@@ -10,10 +10,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import okio.Buffer;
 import okio.ByteString;
 import okio.ForwardingSource;
@@ -31,7 +31,6 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
-import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -52,25 +51,21 @@ public final class S3Bucket {
         this.api = new OnDemand<>(() -> new S3Api(bucket, settings));
     }
 
-    /// All objects whose keys have no slash behind the prefix.
-    public List<Entry> list() throws AwsException {
-        return api.get().call("ListBucket", Content.DOCUMENT, this::allPages);
+    /// Lists the objects whose keys have no slash behind the prefix, one page at a time.
+    ///
+    /// @param visitor returns whether to go on
+    public void list(Predicate<Entry> visitor) throws AwsException {
+        api.get().call("ListBucket", Content.DOCUMENT, s3 -> allObjects(s3).allMatch(visitor));
     }
 
-    private List<Entry> allPages(S3Client s3) {
+    private Stream<Entry> allObjects(S3Client s3) {
         ListObjectsV2Request request = ListObjectsV2Request.builder()
                 .bucket(bucket.name())
                 .prefix(bucket.prefix())
                 .delimiter("/")
                 .encodingType(EncodingType.URL)
                 .build();
-        List<Entry> all = new ArrayList<>();
-        for (ListObjectsV2Response page : s3.listObjectsV2Paginator(request)) {
-            for (S3Object object : page.contents()) {
-                all.add(entry(object));
-            }
-        }
-        return all;
+        return s3.listObjectsV2Paginator(request).contents().stream().map(this::entry);
     }
 
     private Entry entry(S3Object object) {

@@ -149,7 +149,8 @@ public record StoreOwnership(
                 + " if that cluster is lost, " + ifLost);
     }
 
-    private String handOver() {
+    /// The step by which a person gives the store to this cluster.
+    public String handOver() {
         return "delete the file '" + ClusterMarker.OWNER + "' in "
                 + settings.snapshot().location().orElseThrow() + ", which gives this cluster the store";
     }

@@ -33,10 +33,8 @@ public record ClusterMarker(String id, Instant at, Set<String> servers) {
 
     public static List<ClusterMarker> claimsIn(SnapshotStore store) throws SnapshotException {
         List<ClusterMarker> claims = new ArrayList<>();
-        for (String name : store.names()) {
-            if (CLAIM.matcher(name).matches()) {
-                claims.addAll(read(store, name));
-            }
+        for (String name : store.find(CLAIM.asMatchPredicate()).keySet()) {
+            claims.addAll(read(store, name));
         }
         return claims;
     }

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,12 +21,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import okio.Buffer;
 import okio.BufferedSink;
 import okio.HashingSource;
@@ -42,18 +40,17 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     private static final Duration LONGEST_WRITE = Duration.ofDays(1);
 
     @Override
-    public List<StoredSnapshot> listWithReplaced() throws SnapshotException {
-        try {
-            List<StoredSnapshot> found = new ArrayList<>();
-            for (Path file : files()) {
-                Optional<SnapshotName> name =
-                        SnapshotName.parse(file.getFileName().toString());
-                if (name.isPresent() && Files.isRegularFile(file)) {
-                    found.add(new StoredSnapshot(name.get(), Files.size(file)));
+    public void visitFiles(Visitor visitor) throws SnapshotException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                if (Files.isRegularFile(file)
+                        && !visitor.visit(
+                                file.getFileName().toString(), file.toFile().length())) {
+                    return;
                 }
             }
-            found.sort(Comparator.comparing(StoredSnapshot::name).reversed());
-            return found;
+        } catch (DirectoryIteratorException e) {
+            throw failure("list", directory, e.getCause());
         } catch (IOException e) {
             throw failure("list", directory, e);
         }
@@ -104,15 +101,6 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     }
 
     @Override
-    public List<String> names() throws SnapshotException {
-        try {
-            return files().stream().map(file -> file.getFileName().toString()).toList();
-        } catch (IOException e) {
-            throw failure("list", directory, e);
-        }
-    }
-
-    @Override
     public Optional<String> readText(String name) throws SnapshotException {
         Path file = directory.resolve(name);
         try {
@@ -135,13 +123,6 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
             write(file, new Buffer().writeUtf8(text), "");
         } catch (IOException e) {
             throw failure("write", file, e);
-        }
-    }
-
-    /// Throws if the directory doesn't exist.
-    private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
         }
     }
 
@@ -175,11 +156,14 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
 
     private void removeAbandonedParts() throws IOException {
         Instant old = Instant.now().minus(LONGEST_WRITE);
-        for (Path file : files()) {
-            if (file.toString().endsWith(PART)
-                    && Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
-                Files.deleteIfExists(file);
+        try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory, "*" + PART)) {
+            for (Path part : parts) {
+                if (Files.getLastModifiedTime(part).toInstant().isBefore(old)) {
+                    Files.deleteIfExists(part);
+                }
             }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
     }
 

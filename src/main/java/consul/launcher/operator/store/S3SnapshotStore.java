@@ -10,9 +10,6 @@ import consul.launcher.operator.aws.S3Bucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /// Snapshots in an S3 bucket, which keeps one only if it arrived complete.
@@ -29,23 +26,9 @@ final class S3SnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public List<StoredSnapshot> listWithReplaced() throws SnapshotException {
-        List<StoredSnapshot> found = new ArrayList<>();
-        for (S3Bucket.Entry entry : entries()) {
-            SnapshotName.parse(entry.name()).ifPresent(name -> found.add(new StoredSnapshot(name, entry.size())));
-        }
-        found.sort(Comparator.comparing(StoredSnapshot::name).reversed());
-        return found;
-    }
-
-    @Override
-    public List<String> names() throws SnapshotException {
-        return entries().stream().map(S3Bucket.Entry::name).toList();
-    }
-
-    private List<S3Bucket.Entry> entries() throws SnapshotException {
+    public void visitFiles(Visitor visitor) throws SnapshotException {
         try {
-            return s3.list();
+            s3.list(entry -> visitor.visit(entry.name(), entry.size()));
         } catch (AwsException e) {
             throw failure("list " + place, e);
         }

@@ -6,11 +6,24 @@ import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Keeps snapshots, and small text files beside them. Other files in the same place are never touched.
 /// Archives are copied between files through a small buffer, whatever their size.
 public interface SnapshotStore {
+
+    /// So many fit into the heap several times. It is over five years of hourly snapshots.
+    int MOST_LISTED = 50_000;
+
+    interface Visitor {
+        /// Returns whether to go on.
+        boolean visit(String name, long size);
+    }
 
     static SnapshotStore open(Settings settings) throws SnapshotException {
         return open(settings, (_, _) -> {});
@@ -26,15 +39,48 @@ public interface SnapshotStore {
         };
     }
 
-    /// The snapshots of all datacenters, the newest first. States that a restore has replaced are left out, so that
-    /// they never expire, and are restored only by name.
+    /// The newest [#MOST_LISTED] snapshots of all datacenters, the newest first. States that a restore has replaced
+    /// are left out, so that they never expire, and are restored only by name.
     default List<StoredSnapshot> list() throws SnapshotException {
-        return listWithReplaced().stream()
-                .filter(each -> !each.name().isReplaced())
-                .toList();
+        NavigableSet<StoredSnapshot> newest = new TreeSet<>(StoredSnapshot.NEWEST_FIRST);
+        visitFiles((name, size) -> {
+            StoredSnapshot.listed(name, size).ifPresent(newest::add);
+            if (newest.size() > MOST_LISTED) {
+                newest.pollLast();
+            }
+            return true;
+        });
+        return List.copyOf(newest);
     }
 
-    List<StoredSnapshot> listWithReplaced() throws SnapshotException;
+    /// As [#list], but throws as soon as there are more.
+    default List<StoredSnapshot> listAll() throws SnapshotException {
+        NavigableSet<StoredSnapshot> all = new TreeSet<>(StoredSnapshot.NEWEST_FIRST);
+        visitFiles((name, size) -> {
+            StoredSnapshot.listed(name, size).ifPresent(all::add);
+            return all.size() <= MOST_LISTED;
+        });
+        if (all.size() > MOST_LISTED) {
+            throw new SnapshotException("the store has more than " + MOST_LISTED + " snapshots, which is too many to"
+                    + " list: lower CONSUL_SNAPSHOT_RETAIN, or move old snapshots away. Saving and restoring go on");
+        }
+        return List.copyOf(all);
+    }
+
+    /// The sizes of the files with these names.
+    default Map<String, Long> find(Predicate<String> isWanted) throws SnapshotException {
+        Map<String, Long> sizes = new TreeMap<>();
+        visitFiles((name, size) -> {
+            if (isWanted.test(name)) {
+                sizes.put(name, size);
+            }
+            return true;
+        });
+        return sizes;
+    }
+
+    /// Shows the visitor all files, whatever they are, in no order.
+    void visitFiles(Visitor visitor) throws SnapshotException;
 
     /// Adds a snapshot. It appears as a whole or not at all.
     StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException;
@@ -68,9 +114,6 @@ public interface SnapshotStore {
     }
 
     void delete(StoredSnapshot snapshot) throws SnapshotException;
-
-    /// The names of all files, whatever they are.
-    List<String> names() throws SnapshotException;
 
     /// Reads a small text; empty if there is none with this name.
     Optional<String> readText(String name) throws SnapshotException;
