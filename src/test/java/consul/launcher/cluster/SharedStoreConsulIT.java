@@ -150,22 +150,36 @@ final class SharedStoreConsulIT extends WithSnapshots {
         successor.awaitLog("saved snapshot");
     }
 
-    /// The old instance runs on, so only the servers that the store records show the owner.
     @Test
-    void keepsItsStoreWhenAllServersAreReplacedBetweenTwoSnapshots() {
-        variables.put("BOOTSTRAP_EXPECT", "");
-        LocalAgent next = startServer(2);
-        LocalCluster.until(production::logTail, () -> production.voters().size() == 2);
+    void recordsANewServerWithoutWaitingForTheNextSnapshot() {
+        LocalAgent next = addServer();
+
         LocalCluster.until(
                 production::logTail,
                 () -> Unchecked.read(store().resolve("cluster"))
                         .contains(next.spec().id()));
+    }
 
+    /// The old instance runs on, so EC2 shows no loss.
+    @Test
+    void keepsItsStoreWhenAllServersAreReplacedWhileTheStoreIsAway() throws IOException {
+        Path away = Files.move(store(), directory.resolve("away"));
+        LocalAgent next = addServer();
         production.put("/v1/agent/leave", "");
-
-        next.awaitPeers(1);
+        production.process().await();
+        next.awaitStatus(production.spec().id(), "left");
         write(next, "later");
+
+        Files.move(away, store());
+
         cluster.ask(next, "snapshot", "save").exits(0);
+    }
+
+    private LocalAgent addServer() {
+        variables.put("BOOTSTRAP_EXPECT", "");
+        LocalAgent next = startServer(2);
+        LocalCluster.until(production::logTail, () -> production.voters().size() == 2);
+        return next;
     }
 
     private LocalAgent startStaging() {

@@ -1,6 +1,7 @@
 package consul.launcher.operator.schedule;
 
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
@@ -72,7 +73,7 @@ public record StoreOwnership(
             return true;
         }
         List<StoreOwner.Server> servers = servers();
-        return owner.get().continuesIn(servers) || isLost(owner.get(), servers, store.list());
+        return owner.get().continuesIn(servers) || isGone(owner.get(), servers, store.list());
     }
 
     /// Changes the cluster's id and not the store's, so that each snapshot in the store contains the id of the store's
@@ -88,7 +89,7 @@ public record StoreOwnership(
                 + HeldSnapshots.TIME.toDays() + " days");
     }
 
-    /// Throws unless the owner is lost, and this cluster has its state.
+    /// Throws unless the owner is gone, and this cluster has its state.
     ///
     /// A cluster that has the state of an owner that may live adds the time of the newest snapshot to its id.
     /// Once the owner takes another snapshot, that id no longer fits. So a staging cluster that has run beside
@@ -101,7 +102,7 @@ public record StoreOwnership(
         if (!id.equals(ownersId) && !id.equals(heirsId)) {
             throw refusal(owner, RestoreObstacle.RESTORE_LATEST + "; or " + handOver());
         }
-        if (!isLost(owner, servers, stored)) {
+        if (!isGone(owner, servers, stored)) {
             if (id.equals(ownersId)) {
                 ids().write(StateClient.CLUSTER_ID, heirsId);
             }
@@ -109,6 +110,12 @@ public record StoreOwnership(
         }
         ids().write(StateClient.CLUSTER_ID, ownersId);
         log.info("this cluster takes the snapshot store over from the servers " + owner.describeServers());
+    }
+
+    private boolean isGone(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored)
+            throws SnapshotException {
+        List<Member> gossip = ConsulAnswers.value(agent.servers(), "for its members");
+        return owner.wasReplacedBy(servers, gossip) || isLost(owner, servers, stored);
     }
 
     private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored) {

@@ -1,5 +1,6 @@
 package consul.launcher.operator.store;
 
+import consul.launcher.agent.api.Member;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.DescribeInstancesResult;
@@ -8,6 +9,7 @@ import consul.launcher.operator.cluster.Ec2Answers;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +19,8 @@ import java.util.stream.Collectors;
 
 /// The cluster whose snapshots are in a store: the file `cluster`.
 ///
-/// A cluster changes a store only if the owner [continues in it](#continuesIn), or [is lost](#isLost). The cluster's id
-/// proves neither, since it travels with each snapshot.
+/// A cluster changes a store only if the owner [continues in it](#continuesIn), [was replaced](#wasReplacedBy) by its
+/// servers, or [is lost](#isLost). The cluster's id proves none of these, since it travels with each snapshot.
 ///
 /// The first line is the [ClusterMarker]. The second has the same form, with raft ids as servers. The lines
 /// `addresses=…` and `interval=…` follow. A file may lack all but the first.
@@ -124,6 +126,20 @@ public record StoreOwner(
 
     private boolean hasKeptItsState(Server server) {
         return server.emptySince().filter(marker.at()::isBefore).isEmpty();
+    }
+
+    /// Whether these servers have replaced the owner's within one cluster: some of those have left its gossip, and no
+    /// other is there beside it. No snapshot brings gossip along.
+    ///
+    /// @param gossip the servers that gossip shows, in any status
+    public boolean wasReplacedBy(List<Server> servers, List<Member> gossip) {
+        Set<String> others = new HashSet<>(raftIds);
+        others.removeAll(all(servers, Server::raftId));
+        Set<Member.Status> statuses = gossip.stream()
+                .filter(member -> others.contains(member.id().orElse("")))
+                .map(Member::status)
+                .collect(Collectors.toSet());
+        return statuses.equals(Set.of(Member.Status.LEFT));
     }
 
     /// Whether the owner is lost: each of its servers' instances is terminated, or one of these servers has taken

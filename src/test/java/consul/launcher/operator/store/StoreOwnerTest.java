@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.api.Member;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -62,6 +64,20 @@ final class StoreOwnerTest {
     void goesByInstancesAndNotByNodeNamesInAMarkerWithoutRaftIds() {
         assertTrue(withoutRaftIds("i-00000001").continuesIn(servers("1")));
         assertFalse(withoutRaftIds("server").continuesIn(List.of(server("raft-1", "server", "10.0.0.1"))));
+    }
+
+    /// The owner has the servers 1 to 3, and this cluster 3 to 5. Gossip shows the servers from 1 on so.
+    @ParameterizedTest
+    @CsvSource({"LEFT, true", "LEFT LEFT ALIVE, true", "LEFT FAILED, false", "LEFT ALIVE, false", "FAILED, false"})
+    void wasReplacedOnlyIfEachOfItsOtherServersInGossipHasLeft(String statuses, boolean wasReplaced) {
+        List<Member> gossip = new ArrayList<>();
+        for (String status : statuses.split(" ", -1)) {
+            Map<String, String> tags = Map.of("id", "raft-" + (gossip.size() + 1));
+            gossip.add(new Member("server", "10.0.0.1", 8301, Member.Status.valueOf(status), tags));
+        }
+
+        assertEquals(wasReplaced, owner(servers("1 2 3")).wasReplacedBy(servers("3 4 5"), gossip));
+        assertFalse(owner(servers("7")).wasReplacedBy(servers("3 4 5"), gossip));
     }
 
     /// The owner has two servers. `-` is an instance that EC2 doesn't know.
