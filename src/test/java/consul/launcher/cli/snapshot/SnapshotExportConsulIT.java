@@ -21,7 +21,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +44,6 @@ final class SnapshotExportConsulIT {
     @TempDir
     private static Path store;
 
-    @AutoClose
     private static Running production;
 
     @BeforeAll
@@ -58,6 +57,11 @@ final class SnapshotExportConsulIT {
                 .run()
                 .exits(0);
         consul(PRODUCTION, "kv", "delete", "-recurse", "consul-launcher/");
+    }
+
+    @AfterAll
+    static void stop() {
+        production.close();
     }
 
     private static void putKeys() throws IOException {
