@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// Carries out `snapshot export`. It only reads the store, and asks no agent.
 ///
@@ -25,17 +26,23 @@ import java.util.TreeMap;
 /// @param prefix of the keys. Leading slashes don't count, as for `consul kv export`
 record SnapshotExport(LauncherContext context, String prefix) {
 
+    /// The name of the state that an automatic restore has put aside.
+    private static final Pattern PUT_ASIDE = Pattern.compile("replaced-[0-9a-f-]{36}\\.snap");
+
     SnapshotExport {
         prefix = prefix.replaceFirst("^/+", "");
     }
 
     /// @param name a snapshot's name, [SnapshotAccess#LATEST], or a file
     void run(String name) throws IOException {
+        if (PUT_ASIDE.matcher(name).matches()) {
+            exportPutAside(name);
+            return;
+        }
         Optional<Path> file = ImportedSnapshot.file(
                 name, "consul-launcher snapshot export", context.settings().snapshot());
         if (file.isPresent()) {
-            SnapshotArchive.read(file.get());
-            print(name, file.get());
+            verifyAndPrint(name, file.get());
             return;
         }
         SnapshotAccess access = SnapshotAccess.open(context.withoutOutput());
@@ -44,6 +51,19 @@ record SnapshotExport(LauncherContext context, String prefix) {
             access.fetch(snapshot, copy);
             print(snapshot.name().toString(), copy.file());
         }
+    }
+
+    private void exportPutAside(String name) throws IOException {
+        SnapshotAccess access = SnapshotAccess.open(context.withoutOutput());
+        try (SnapshotAccess.LocalCopy copy = access.newLocalCopy()) {
+            access.store().copy(name, copy.file());
+            verifyAndPrint(name, copy.file());
+        }
+    }
+
+    private void verifyAndPrint(String name, Path file) throws IOException {
+        SnapshotArchive.read(file);
+        print(name, file);
     }
 
     /// Refuses a store with several datacenters, since nothing says whose keys the user wants.

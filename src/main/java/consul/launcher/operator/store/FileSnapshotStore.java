@@ -81,8 +81,8 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     }
 
     @Override
-    public void copy(SnapshotName name, Path to) throws SnapshotException {
-        Path file = directory.resolve(name.toString());
+    public void copy(String name, Path to) throws SnapshotException {
+        Path file = directory.resolve(name);
         try (OutputStream out = Files.newOutputStream(to)) {
             Files.copy(file, out);
         } catch (IOException e) {

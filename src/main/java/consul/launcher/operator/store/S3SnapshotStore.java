@@ -58,9 +58,9 @@ final class S3SnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public void copy(SnapshotName name, Path to) throws SnapshotException {
+    public void copy(String name, Path to) throws SnapshotException {
         try {
-            s3.download(name.toString(), to, bytes -> progress.at("fetching it", bytes));
+            s3.download(name, to, bytes -> progress.at("fetching it", bytes));
         } catch (AwsException e) {
             throw failure("read " + place + name, e);
         }

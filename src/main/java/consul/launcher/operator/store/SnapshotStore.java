@@ -89,13 +89,13 @@ public interface SnapshotStore {
     /// is neither listed nor deleted.
     void putAside(String name, Path archive) throws SnapshotException;
 
-    /// Copies a snapshot to a file.
-    void copy(SnapshotName name, Path to) throws SnapshotException;
+    /// Copies a snapshot, or an archive that was put aside, to a file.
+    void copy(String name, Path to) throws SnapshotException;
 
     /// Copies a snapshot to a file, and verifies it there.
     default SnapshotArchive get(StoredSnapshot snapshot, Path to) throws SnapshotException {
         SnapshotName name = snapshot.name();
-        copy(name, to);
+        copy(name.toString(), to);
         String why;
         try {
             SnapshotArchive archive = SnapshotArchive.read(to);

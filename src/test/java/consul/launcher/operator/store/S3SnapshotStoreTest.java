@@ -165,7 +165,7 @@ final class S3SnapshotStoreTest {
         server.answers(200, content);
         Path file = home.resolve("copy");
 
-        store("s3://bucket").copy(SnapshotName.parse(FIRST).orElseThrow(), file);
+        store("s3://bucket").copy(FIRST, file);
 
         assertEquals(content.length(), Files.size(file));
     }
