@@ -54,7 +54,10 @@ final class HealthLoop {
         this.outage = new OutageEvidence(agent.files(), agent.controls().serverSearch(), agent.clock(), log);
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
-                agent.profile().role(), agent.client(), searchesByTag ? outage::runningHosts : List::of);
+                agent.profile().role(),
+                agent.client(),
+                agent.clientSetup().isFargate(),
+                searchesByTag ? outage::runningHosts : List::of);
         var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());
         this.stall = new RaftLogStallPoll(
                 stallProbe, this::hasDiskStalledSince, agent.clock().instant(), log);

@@ -58,7 +58,7 @@ final class ReadinessPollTest extends WithWatch {
     void isFirstReadyAfterTheRestartWithoutTheDnsCache() {
         var recorded = new RecordedControl();
         control = recorded;
-        clientSetup = new ClientSetup(DnsCache.BY_LAUNCHER, ClientSetup.NONE.start());
+        clientSetup = new ClientSetup(DnsCache.BY_LAUNCHER, ClientSetup.NONE.start(), /* isFargate= */ false);
         agent.next.put(
                 "/v1/health/service/consul-launcher-none-1?cached",
                 reply(500, "unknown service subscribe.Subscription"));

@@ -75,7 +75,8 @@ public final class HealthCommand implements Callable<Integer> {
         try {
             ConsulClient agent = target.client(TIMEOUT);
             AgentObservation seen = new AgentObserver(target, agent).take(RestoreService.DELAY);
-            return new ConditionProbe(configured.role().orElse(AgentRole.CLIENT), agent).find(seen, before);
+            AgentRole role = configured.role().orElse(AgentRole.CLIENT);
+            return new ConditionProbe(role, agent, context.settings().isFargate()).find(seen, before);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage()));
         }

@@ -51,4 +51,9 @@ public record Settings(
     public List<Problem> problems(Part part) {
         return new VariableCheck(environment).problems(part);
     }
+
+    /// Whether ECS says that this task runs on Fargate.
+    public boolean isFargate() {
+        return environment().value(Variables.AWS_EXECUTION_ENV).orElse("").endsWith("_FARGATE");
+    }
 }

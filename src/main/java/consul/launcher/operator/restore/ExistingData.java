@@ -5,6 +5,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
+import consul.launcher.agent.command.ForeignText;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.archive.StateReader;
 import consul.launcher.operator.snapshot.ConsulAnswers;
@@ -34,19 +35,17 @@ public record ExistingData(ConsulClient agent) {
     /// The kinds of entries that a secondary datacenter only replicates. Consul forwards their writes to the primary.
     private static final Set<String> REPLICATED = Set.of("ACLPolicy", "ACLRole", "ConfigEntry", "Intention");
 
-    private static final String LAUNCHER_KEYS = "consul-launcher/";
-
     /// Returns a description of each piece of data, for messages.
     public List<String> find(ScratchDirectory scratch) throws IOException {
         StateClient state = new StateClient(agent);
         List<String> found = new ArrayList<>();
         for (String key : ConsulAnswers.value(state.keys(), "for its keys")) {
-            if (!key.equals(LAUNCHER_KEYS)) {
-                found.add("key " + key);
+            if (!key.equals(StateClient.KEY_PREFIX)) {
+                found.add("key " + ForeignText.ofName(key));
             }
         }
         for (String node : nodesWithoutAgent()) {
-            found.add("node " + node);
+            found.add("node " + ForeignText.ofName(node));
         }
 
         Map<String, Long> entries = countEntries(scratch);

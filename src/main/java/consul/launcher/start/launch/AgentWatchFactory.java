@@ -134,7 +134,7 @@ final class AgentWatchFactory {
         boolean awaitsRestore = role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot());
         var serverStart = new WatchedAgent.ServerStart(isNewNode, plan.defersBootstrap(), awaitsRestore);
         ClientSetup clientSetup = role == AgentRole.CLIENT
-                ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, clock))
+                ? new ClientSetup(dnsCache(explicit), certificateWait(explicit, clock), settings.isFargate())
                 : ClientSetup.NONE;
         return new WatchedAgent(profile, client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
     }

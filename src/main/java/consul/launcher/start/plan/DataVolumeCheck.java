@@ -1,8 +1,8 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
-import consul.launcher.common.variable.Environment;
 import consul.launcher.host.container.Mounts;
 import consul.launcher.host.container.Mounts.Mount;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /// Finds a server's data directory that ends with its container.
 ///
 /// @param isTaskWithoutInstance as on Fargate
-record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWithoutInstance) {
+record DataVolumeCheck(Mounts mounts, Settings settings, boolean isTaskWithoutInstance) {
 
     /// The official image's `VOLUME`.
     private static final Path VOLUME = Variables.CONSUL_DATA_DIR.defaultValue();
@@ -30,7 +30,7 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
         if (!bootstrapsAlone || !endsWithTask(mount)) {
             return Optional.empty();
         }
-        String volume = isFargate() ? "an EFS volume" : "a volume with a sourcePath";
+        String volume = settings.isFargate() ? "an EFS volume" : "a volume with a sourcePath";
         return Optional.of("this server's data in " + data + " ends with the container, and it bootstraps a cluster by"
                 + " itself. If it is the only server, each deployment starts empty: save a snapshot, and then mount "
                 + volume + " there, or run three servers with BOOTSTRAP_EXPECT=3; see "
@@ -38,18 +38,14 @@ record DataVolumeCheck(Mounts mounts, Environment environment, boolean isTaskWit
     }
 
     private boolean endsWithTask(Optional<Mount> mount) {
-        if (isFargate()) {
+        if (settings.isFargate()) {
             // Of Fargate's volumes, only EFS is there again for the next task.
             return mount.filter(found -> found.type().startsWith("nfs")).isEmpty();
         }
-        boolean isTask = isTaskWithoutInstance || environment.has(Variables.ECS_CONTAINER_METADATA_URI_V4);
+        boolean isTask = isTaskWithoutInstance || settings.environment().has(Variables.ECS_CONTAINER_METADATA_URI_V4);
         return isTask
                 && mount.filter(found ->
                                 found.isAnonymousVolume() || (isTaskWithoutInstance && found.isContainerRoot()))
                         .isPresent();
-    }
-
-    private boolean isFargate() {
-        return environment.value(Variables.AWS_EXECUTION_ENV).orElse("").endsWith("_FARGATE");
     }
 }

@@ -50,7 +50,7 @@ record ProtectionPlanner(
     private void warnOfLostData(Path data, boolean isFargate) {
         boolean bootstrapsAlone =
                 agent.clusterSize() == 1 || agent.explicit().bootstrap().isPresent();
-        var volume = new DataVolumeCheck(Mounts.read(proc), settings.environment(), isFargate);
+        var volume = new DataVolumeCheck(Mounts.read(proc), settings, isFargate);
         volume.warning(data, bootstrapsAlone).ifPresent(diagnostics::warn);
         if (isFargate) {
             warnOfFargate();

@@ -15,9 +15,11 @@ import java.util.function.Supplier;
 /// Finds the [AgentCondition] for an [AgentObservation]. To find out why an agent isn't ready, it asks the agent again
 /// with a longer timeout. For a server without a leader, it also asks the other voters.
 ///
+/// @param isFargate whether a client is the sidecar of an application, which may start as soon as the client is healthy
 /// @param runningHosts the addresses of the servers' instances that are known to run, and not known to have failed.
 ///     Called only for a server that hasn't passed the health check yet, and reaches too few voters
-public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<String>> runningHosts) {
+public record ConditionProbe(
+        AgentRole role, ConsulClient agent, boolean isFargate, Supplier<List<String>> runningHosts) {
 
     /// Even a busy agent answers within this time.
     private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(15);
@@ -31,8 +33,8 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
     public static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
 
     /// For a caller that knows nothing of the servers' instances.
-    public ConditionProbe(AgentRole role, ConsulClient agent) {
-        this(role, agent, List::of);
+    public ConditionProbe(AgentRole role, ConsulClient agent, boolean isFargate) {
+        this(role, agent, isFargate, List::of);
     }
 
     /// @param before the state of the health check so far
@@ -49,6 +51,9 @@ public record ConditionProbe(AgentRole role, ConsulClient agent, Supplier<List<S
     private AgentCondition findUnlessStuck(AgentObservation seen, boolean admitted) {
         if (seen.hasLeader() && seen.fault().isPresent()) {
             return seen.fault().get();
+        }
+        if (seen.awaitsRestore() && role == AgentRole.CLIENT && isFargate) {
+            return AgentCondition.WAITING;
         }
         if (Readiness.works(seen)) {
             return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();

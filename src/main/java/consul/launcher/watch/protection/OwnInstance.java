@@ -23,8 +23,7 @@ public record OwnInstance(Settings settings, Identity identity) {
         boolean hasTaskName = identity.nodeName().isPresent()
                 && identity.nodeName()
                         .equals(Optional.ofNullable(identity.nodeMeta().get("ecs-task")));
-        return launchType.endsWith("_FARGATE")
-                || (hasTaskName && identity.instanceId().isEmpty());
+        return settings.isFargate() || (hasTaskName && identity.instanceId().isEmpty());
     }
 
     /// The observation for a launch plan. The instance may still be unknown, because planning asks EC2 only if a flag

@@ -55,6 +55,14 @@ final class ConditionProbeTest {
         agent.configuration = List.of(agent.asVoter());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, WORKING", "true, WAITING"})
+    void admitsAClientBeforeARestoreUnlessAnApplicationMayDependOnIt(boolean isFargate, AgentCondition expected) {
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate);
+
+        assertEquals(expected, probe.find(READY.withRestorePending(true), STARTING));
+    }
+
     @Test
     void wantsTheLeadersWordForAVote() {
         assertEquals(AgentCondition.WORKING, server().find(READY, STARTING));
@@ -156,7 +164,7 @@ final class ConditionProbeTest {
     @Test
     void takesRunningInstancesThatRefuseConnectionsForAnOutage() {
         agent.configuration = List.of(agent.asVoter(), voterAt("127.0.0.2:1"), voterAt("127.0.0.2:2"));
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), () -> List.of("127.0.0.2"));
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), false, () -> List.of("127.0.0.2"));
 
         assertEquals(AgentCondition.SURVIVING, probe.find(AgentObservation.NONE, STARTING));
     }
@@ -213,7 +221,8 @@ final class ConditionProbeTest {
         agent.next.put(request, MockServers.reply(500, "rpc error making call: i/o deadline reached"));
 
         assertEquals(
-                AgentCondition.WAITING, new ConditionProbe(role, agent.open()).find(AgentObservation.NONE, ADMITTED));
+                AgentCondition.WAITING,
+                new ConditionProbe(role, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
     }
 
     @ParameterizedTest
@@ -242,7 +251,8 @@ final class ConditionProbeTest {
         agent.next.put(LEADER, MockServers.reply(status, "\"\""));
 
         assertEquals(
-                expected, new ConditionProbe(AgentRole.CLIENT, agent.open()).find(AgentObservation.NONE, ADMITTED));
+                expected,
+                new ConditionProbe(AgentRole.CLIENT, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
     }
 
     /// With its growing pauses between attempts, Consul sometimes takes longer than a hung agent is waited for.
@@ -258,19 +268,19 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.LOCKED_OUT,
-                new ConditionProbe(role, agent.open()).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(role, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
     void takesAClosedPortForNoHang() {
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"));
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false);
 
         assertEquals(AgentCondition.API_CLOSED, probe.find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
     void failsAClientThatStaysClosedAsEarlyAsOneThatIsLockedOut() {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"));
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false);
 
         HealthCheck closed = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
@@ -279,7 +289,7 @@ final class ConditionProbeTest {
     }
 
     private ConditionProbe server() {
-        return new ConditionProbe(AgentRole.SERVER, agent.open());
+        return new ConditionProbe(AgentRole.SERVER, agent.open(), false);
     }
 
     private static RaftServer voterAt(String address) {
