@@ -61,6 +61,10 @@ final class SharedStoreConsulIT extends WithSnapshots {
         assertFalse(has(staging, "old"));
         String why = LocalCluster.value(staging::logTail, () -> whyNotReady(staging, "restore blocked"));
         assertTrue(why.contains("CONSUL_SNAPSHOT_URL of its own"), why);
+        for (String command : List.of("status", "doctor")) {
+            Running.Finished screen = cluster.ask(staging, command);
+            assertTrue(screen.exitCode() != 0 && screen.stdout().contains("restore blocked"), screen::toString);
+        }
     }
 
     @Test

@@ -44,8 +44,8 @@ public record RestoreObstacle(String what, String nextStep) implements Obstacle 
             "check {}; if its data directory has nothing that you need, " + RESTORE_LATEST);
     static final RestoreObstacle RUNNING_CLUSTER = new RestoreObstacle(
             "another cluster may still add to these snapshots: nothing shows that its servers ({}) are lost",
-            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, wait until EC2 shows its"
-                    + " instances terminated, or " + RESTORE_LATEST);
+            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, wait until its"
+                    + " instances are terminated and it has missed two snapshots, or " + RESTORE_LATEST);
 
     static final RestoreObstacle CONTESTED = new RestoreObstacle(
             "another new cluster wants to restore the same snapshots: {}",

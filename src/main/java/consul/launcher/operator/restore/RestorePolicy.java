@@ -28,6 +28,9 @@ final class RestorePolicy {
     /// A cluster renews its claim with each attempt, at least every minute.
     private static final Duration CLAIM_LIFE = Duration.ofHours(1);
 
+    /// Few enough that the user's next step isn't cut off behind them.
+    private static final int EXAMPLES_OF_DATA = 3;
+
     private static final Set<State> MAY_COME_BACK = Set.of(State.STOPPED, State.STOPPING, State.SHUTTING_DOWN);
 
     record Restore(StoredSnapshot snapshot) {}
@@ -120,7 +123,12 @@ final class RestorePolicy {
         if (facts.mayOverwrite()) {
             return Optional.empty();
         }
-        return blockedIfAny(RestoreObstacle.OWN_DATA, facts.content().ownData());
+        List<String> data = facts.content().ownData();
+        if (data.size() <= EXAMPLES_OF_DATA) {
+            return blockedIfAny(RestoreObstacle.OWN_DATA, data);
+        }
+        String rest = (data.size() - EXAMPLES_OF_DATA) + " more aren't shown";
+        return Optional.of(new Decision.Blocked<>(RestoreObstacle.OWN_DATA, data.subList(0, EXAMPLES_OF_DATA), rest));
     }
 
     private Optional<Decision<Restore>> checkAllAnswer() {

@@ -118,10 +118,12 @@ public record SnapshotRound(
     private SnapshotReport reportPending(String text) {
         var _ = new StateClient(agent)
                 .create(StateClient.RESTORE_WAITS, clock.instant().toString());
-        var _ = new SnapshotService(agent, clock).show(Instant.EPOCH, text);
+        var service = new SnapshotService(agent, clock);
         if (settings.snapshot().restore() == RecoveryMode.AUTO) {
+            var _ = service.showFailure(text);
             return SnapshotReport.failed(text);
         }
+        var _ = service.show(Instant.EPOCH, text);
         return new SnapshotReport(Optional.of(clock.instant().plus(interval())), text);
     }
 

@@ -59,6 +59,16 @@ final class RestorePolicyTest {
     }
 
     @Test
+    void namesAFewOfManyKeysAndCountsTheOthers() {
+        LostClusterWorld world = new LostClusterWorld();
+        world.ownData.addAll(List.of("key a", "key b", "key c", "key d", "key e"));
+
+        Blocked<?> blocked = assertInstanceOf(Blocked.class, RestorePolicy.decide(world.observed()));
+
+        assertTrue(blocked.line("restore").contains("key a, key b, key c: 2 more aren't shown. Next: "));
+    }
+
+    @Test
     void restoresIntoServersWithNamesOfTheirOwn() {
         LostClusterWorld world = new LostClusterWorld();
         world.nameOf = id -> "stack-" + id;
