@@ -9,7 +9,6 @@ import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.bootstrap.SurvivorRule.SurvivorWait;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.MemberIndex;
 import consul.launcher.operator.evidence.AllAccountedFor;
@@ -22,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -69,6 +67,13 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                 "{} may hold the data of an earlier cluster, and doesn't answer",
                 "start it and its server, or let it be reached from here; if it has no data, terminate it or take the"
                         + " tag off it. See \"The first bootstrap\" in " + Docs.page("recovery.md"));
+        static final Reason SURVIVOR = new Reason(
+                "{} may be a survivor with the data of an earlier cluster: it is older than most new servers of its"
+                        + " group, and doesn't answer. A first deployment onto new instances of a shared group waits"
+                        + " until its older tagged instances run an agent, or lose the tag",
+                "if it ran a server, start that server, or let it be reached from here; if it has no data, start an"
+                        + " agent there, or take the tag off it. See \"The first bootstrap\" in "
+                        + Docs.page("recovery.md"));
     }
 
     Decision<Permit> decide() {
@@ -92,37 +97,36 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                 others.add(instance);
             }
         }
-        return servers.isEmpty() ? decideBeside(others, roles) : waitFor(servers);
+        if (!servers.isEmpty()) {
+            return waitFor(servers);
+        }
+        List<String> survivors = possibleSurvivors(others, roles);
+        return survivors.isEmpty() ? decideBeside(others) : new Decision.Blocked<>(Reason.SURVIVOR, survivors, "");
     }
 
-    /// Waits a limited time for the silent instances that don't count as servers.
-    private Decision<Permit> decideBeside(List<Ec2Instance> silent, InstanceRoles roles) {
-        Instant usualEnd = goal.joinsOtherTag() ? since : since.plus(PATIENCE);
-        Optional<SurvivorWait> survivor = longestSurvivorWait(silent, roles)
-                .filter(wait -> wait.until().isAfter(usualEnd))
-                .filter(wait -> wait.until().isAfter(facts.at()));
-        if (survivor.isPresent()) {
-            return new Decision.Blocked<>(survivor.get(), List.of(survivor.get().instanceId()), "");
-        }
+    private List<String> possibleSurvivors(List<Ec2Instance> silent, InstanceRoles roles) {
+        List<Ec2Instance> newServers =
+                tagged().stream().filter(roles::runsServer).toList();
+        var rule = new SurvivorRule(goal.servers(), newServers);
+        return silent.stream()
+                .filter(roles::isInServerGroup)
+                .filter(rule::looksLikeSurvivor)
+                .map(Ec2Instance::id)
+                .toList();
+    }
+
+    /// Waits a limited time for the silent instances that neither count as servers nor look like survivors.
+    private Decision<Permit> decideBeside(List<Ec2Instance> silent) {
+        Instant end = goal.joinsOtherTag() ? since : since.plus(PATIENCE);
         Set<String> ids = new TreeSet<>();
         silent.forEach(instance -> ids.add(instance.id()));
-        if (!ids.isEmpty() && facts.at().isBefore(usualEnd)) {
+        if (!ids.isEmpty() && facts.at().isBefore(end)) {
             return new Decision.Wait<>(
-                    usualEnd,
+                    end,
                     "an instance with the servers' tag doesn't answer, and is waited for up to 2 minutes",
                     String.join(", ", ids));
         }
         return decideByEc2(ids);
-    }
-
-    private Optional<SurvivorWait> longestSurvivorWait(List<Ec2Instance> silent, InstanceRoles roles) {
-        List<Ec2Instance> newServers =
-                tagged().stream().filter(roles::runsServer).toList();
-        var rule = new SurvivorRule(goal.servers(), newServers, facts.ledger().hasTermination());
-        return silent.stream()
-                .filter(roles::isInServerGroup)
-                .flatMap(instance -> rule.waitFor(instance).stream())
-                .max(SurvivorWait.BY_END);
     }
 
     private Set<String> serversWithData() {

@@ -35,7 +35,7 @@ final class InstanceRoles {
         }
     }
 
-    /// Whether a silent instance is waited for without limit.
+    /// Whether a silent instance is waited for without limit, whatever its age.
     ///
     /// @param hasOwnGroup whether the servers' autoscaling groups are known to hold only servers
     boolean countsAsServer(Ec2Instance instance, boolean hasOwnGroup) {

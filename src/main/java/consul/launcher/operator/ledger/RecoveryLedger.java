@@ -165,11 +165,6 @@ public record RecoveryLedger(
         return proofs.containsKey(instanceId) || seen.containsKey(instanceId);
     }
 
-    /// Whether EC2 has reported any instance as terminated, once or twice.
-    public boolean hasTermination() {
-        return !proofs.isEmpty() || !seen.isEmpty();
-    }
-
     public RecoveryLedger complete(Instant at) {
         if (completeAt.isPresent() && !at.isAfter(completeAt.get())) {
             return this;

@@ -358,7 +358,7 @@ final class BootstrapTest {
     }
 
     /// Nothing says that the group holds only servers. The servers were just launched. `d` is a day old, runs in their
-    /// group, and is silent. `e` was terminated.
+    /// group, and is silent. EC2 lists no terminated instance.
     @Nested
     final class BesideAnOlderInstance {
 
@@ -371,7 +371,6 @@ final class BootstrapTest {
             launched("d", DAY, DAY);
             it.instances.put(instance("d"), State.RUNNING);
             it.groups.put(instance("d"), "servers");
-            it.instances.put(instance("e"), State.TERMINATED);
         }
 
         private void launched(String letter, int firstMinutesAgo, int lastMinutesAgo) {
@@ -380,52 +379,56 @@ final class BootstrapTest {
             it.launches.put(instance(letter), new Launches(first, last));
         }
 
-        /// A server that has waited for some minutes decides only every 20 s.
-        private void assertWaits(int minutes) {
-            long seconds = secondsUntilBootstrap();
-            assertTrue(seconds >= minutes * 60L && seconds <= minutes * 60L + 20, seconds + " s");
+        private void assertWaitsTwoMinutes() {
+            assertEquals(120, secondsUntilBootstrap());
         }
 
-        @Test
-        void waitsFifteenMinutesForASurvivorAndSaysWhyAndUntilWhen() {
-            assertWaits(15);
+        private void assertWaitsWithoutLimit() {
+            assertEquals(NEVER, secondsUntilBootstrap());
+            it.pass(Duration.ofDays(1));
+            assertEquals(NEVER, secondsUntilBootstrap(), "in a later task");
             assertSaid("[WARN]  launcher: bootstrap blocked: " + instance("d") + " may be a survivor");
-            assertSaid("older than most new servers, and an instance with the tag was terminated");
-            assertSaid("until 2026-11-22T12:15:00Z");
-            assertSaid("can't be ruled out: no answer from " + instance("d"));
         }
 
-        @Test
-        void saysWhatEcsDoesMeanwhileAndHowToEndTheWait() {
-            assertWaits(15);
-            assertSaid("ECS replaces a task that waits for ten minutes, which can trip a deployment's circuit breaker");
-            assertSaid("as in a shared group that has just scaled in, take the tag off it to end the wait");
-        }
-
-        /// The columns are the minutes since the launches of the servers, and the minutes of the wait.
+        /// The columns are the minutes since the launches of the servers.
         @ParameterizedTest
-        @CsvSource({"10, 10, 10, 5", "14, 14, 14, 2", "60, 60, 60, 2", "0, 5, 60, 10", "0, 60, 60, 2"})
-        void countsFromTheLaunchOfMostServersButWaitsAtLeastTwoMinutes(int a, int b, int c, int minutes) {
+        @CsvSource({"0, 0, 0", "60, 60, 60", "0, 5, 1440", "1440, 0, 0"})
+        void waitsWithoutLimitIfMostServersAreYounger(int a, int b, int c) {
             launched("a", a, a);
             launched("b", b, b);
             launched("c", c, c);
 
-            assertWaits(minutes);
+            assertWaitsWithoutLimit();
         }
 
         @Test
-        void namesNoEarlierEndThanThatOfTheTwoMinutes() {
-            List.of("a", "b", "c").forEach(letter -> launched(letter, 14, 14));
+        void saysWhatTheWaitCostsInASharedGroup() {
+            it.poll(it.launcher(), 15);
 
-            assertWaits(2);
-            assertFalse(it.said.has("until 2026-11-22T12:01:00Z"), it.said::toString);
+            assertSaid("A first deployment onto new instances of a shared group waits until its older tagged instances"
+                    + " run an agent, or lose the tag");
         }
 
         @Test
-        void waitsNoLongerIfItsTaskIsReplaced() {
-            it.poll(it.launcher(), 600);
+        void namesEveryOlderInstance() {
+            launched("e", 3, 3);
+            it.instances.put(instance("e"), State.RUNNING);
+            it.groups.put(instance("e"), "servers");
 
-            assertWaits(5);
+            it.poll(it.launcher(), 15);
+
+            assertSaid(instance("d") + ", " + instance("e") + " may be a survivor");
+        }
+
+        @Test
+        void stopsWaitingOnceTheInstanceRunsAClient() {
+            InProcessLauncher launcher = it.launcher();
+            it.poll(launcher, 300);
+
+            it.members.add(new Member("web", "10.0.0.13", 8301, Member.Status.ALIVE, Map.of("role", "node")));
+            it.poll(launcher, 21);
+
+            assertEquals(BOOTSTRAP, it.did);
         }
 
         @Test
@@ -439,73 +442,39 @@ final class BootstrapTest {
             assertEquals(BOOTSTRAP, it.did);
         }
 
-        @Test
-        void remembersATerminatedInstanceThatLosesItsTagBeforeTheProof() {
-            it.poll(it.launcher(), 10);
-            it.instances.remove(instance("e"));
-            it.pass(Duration.ofSeconds(50));
-
-            assertWaits(14);
-        }
-
-        @Test
-        void waitsForASurvivorAlsoIfItCannotReadGossip() {
+        /// In the last two rows ECS is just replacing the other servers' tasks.
+        @ParameterizedTest
+        @CsvSource({"NO_PEERS, RPC_ONLY", "SILENT, SILENT", "CLIENT, CLIENT"})
+        void waitsForASurvivorAlsoIfItCannotReadGossip(PeerProbe b, PeerProbe c) {
             it.reports.remove("b");
             it.reports.remove("c");
             it.members.clear();
             it.refusals.put("a", "agent_prefix");
-            it.probes.put("b", PeerProbe.NO_PEERS);
-            it.probes.put("c", PeerProbe.RPC_ONLY);
+            it.probes.put("b", b);
+            it.probes.put("c", c);
 
-            assertWaits(15);
+            assertWaitsWithoutLimit();
         }
 
-        /// The columns are `BOOTSTRAP_EXPECT`, and the minutes since the servers' launch.
         @ParameterizedTest
-        @CsvSource({"3, 0", "1, 0", "3, 600"})
-        void waitsFifteenMinutesFromTheStartOfAnInstanceThatItHasToldToStart(String servers, int age) {
+        @ValueSource(strings = {"1", "3"})
+        void goesOnWaitingForAnInstanceThatItHasToldToStart(String servers) {
             it.variables.put("BOOTSTRAP_EXPECT", servers);
-            List.of("a", "b", "c").forEach(letter -> launched(letter, age, age));
-            it.instances.remove(instance("e"));
             it.instances.put(instance("d"), State.STOPPED);
-            InProcessLauncher launcher = it.launcher();
-            it.poll(launcher, 1200);
+            it.poll(it.launcher(), 1200);
             assertSaid("Next: start it");
 
             it.instances.put(instance("d"), State.RUNNING);
             launched("d", DAY + 20, 0);
-            it.poll(launcher, 899);
-            assertEquals(List.of(), it.did);
-            assertSaid("was just stopped and started");
 
-            it.poll(launcher, 22);
-            assertEquals(BOOTSTRAP, it.did);
-        }
-
-        @Test
-        void namesTheNewEndIfTheSurvivorIsStoppedAndStarted() {
-            InProcessLauncher launcher = it.launcher();
-            it.poll(launcher, 600);
-
-            launched("d", DAY + 10, 0);
-            it.poll(launcher, 600);
-
-            assertEquals(List.of(), it.did);
-            assertSaid("until 2026-11-22T12:25:00Z");
-        }
-
-        @Test
-        void waitsTwoMinutesIfNothingWasTerminated() {
-            it.instances.remove(instance("e"));
-
-            assertWaits(2);
+            assertWaitsWithoutLimit();
         }
 
         @Test
         void waitsTwoMinutesForAnInstanceThatWasLaunchedWithTheServers() {
             launched("d", 2, 1);
 
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
 
         @Test
@@ -513,7 +482,7 @@ final class BootstrapTest {
             launched("b", DAY, 0);
             launched("c", DAY, 0);
 
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
 
         @ParameterizedTest
@@ -522,36 +491,28 @@ final class BootstrapTest {
             it.variables.put("BOOTSTRAP_EXPECT", servers);
             List.of("a", "b", "c", "d").forEach(letter -> launched(letter, DAY, 0));
 
-            assertWaits(2);
-        }
-
-        @Test
-        void waitsTwoMinutesForAnInstanceThatWasStoppedAndStartedLongAgo() {
-            it.instances.remove(instance("e"));
-            launched("d", DAY, 60);
-
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
 
         @Test
         void waitsTwoMinutesForAnInstanceOfAnotherGroup() {
             it.groups.put(instance("d"), "others");
 
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
 
         @Test
         void waitsTwoMinutesForAnInstanceOfUnknownAge() {
             it.launches.remove(instance("d"));
 
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
 
         @Test
         void waitsTwoMinutesIfOneServerIsExpected() {
             it.variables.put("BOOTSTRAP_EXPECT", "1");
 
-            assertWaits(2);
+            assertWaitsTwoMinutes();
         }
     }
 }

@@ -156,6 +156,24 @@ final class EmptyClusterTest {
     }
 
     @Test
+    void bootstrapsNothingWithoutHooksBesideASurvivorThatIsSilentForAnHour() {
+        Oracle oracle = playWithoutHooks(cast -> {
+            cast.at(0, faults -> faults.cutOff(cast.survivor()));
+            cast.at(200, _ -> cast.history().sleep());
+        });
+
+        assertKeepsTheData(oracle);
+    }
+
+    @Test
+    void bootstrapsNothingWithoutHooksIfTheTerminatedInstancesHaveLostTheirTags() {
+        assertKeepsTheData(playWithoutHooks(cast -> {
+            cast.history().cloud.tagSeconds = 0;
+            cast.survivorIsDown(0, 200);
+        }));
+    }
+
+    @Test
     void bootstrapsANewClusterWithoutAPersonOnceTheSurvivorIsTerminatedToo() {
         Oracle oracle = play(Weakness.NONE, cast -> {
             cast.survivorIsDown(0, 1000);
@@ -181,26 +199,6 @@ final class EmptyClusterTest {
         assertHasOnly(Gap.NO_LAUNCHER, oracle);
         assertEquals(0, oracle.countOf(Event.DATA_REPLACED));
         assertEquals(1, play(Weakness.STARTS_BESIDE_ANYBODY, script).countOf(Event.DATA_REPLACED));
-    }
-
-    @Test
-    void stillBootstrapsWithoutHooksBesideASurvivorThatIsSilentForAnHour() {
-        Oracle oracle = playWithoutHooks(cast -> {
-            cast.at(0, faults -> faults.cutOff(cast.survivor()));
-            cast.at(200, _ -> cast.history().sleep());
-        });
-
-        assertHasOnly(Gap.NO_HOOKS, oracle);
-    }
-
-    @Test
-    void stillBootstrapsWithoutHooksAfterTwoMinutesIfTheTerminatedInstancesHaveLostTheirTags() {
-        Oracle oracle = playWithoutHooks(cast -> {
-            cast.history().cloud.tagSeconds = 0;
-            cast.survivorIsDown(0, 200);
-        });
-
-        assertHasOnly(Gap.NO_HOOKS, oracle);
     }
 
     @Test

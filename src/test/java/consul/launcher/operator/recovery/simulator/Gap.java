@@ -13,8 +13,8 @@ enum Gap {
     /// EC2 has never answered the server that has bootstrapped, in five minutes.
     NO_EC2,
 
-    /// Without hooks: the server with the data ran, but was silent and unknown to the new servers. They waited 15
-    /// minutes if it [looked like a survivor](SurvivorRule), and otherwise two.
+    /// Without hooks: the server with the data ran, but was silent and unknown to the new servers. They waited only two
+    /// minutes, since it wasn't older than most of them.
     NO_HOOKS,
 
     /// The disk of a terminated instance came with a new one, after the bootstrap.

@@ -12,12 +12,19 @@ final class Plots {
     /// The troubles that last; a glitch has rules of its own.
     private static final List<Trouble> LASTING = List.copyOf(EnumSet.complementOf(EnumSet.of(Trouble.GLITCH)));
 
+    /// The second at which a survivor returns after an hour, just before all faults end.
+    private static final int LATE_RETURN = 470;
+
     private final SimulatedHistory history;
     private final SimulatedEc2 cloud;
     private final SplittableRandom random;
     private final Faults faults;
 
-    Plots(SimulatedHistory history) {
+    /// Whether half of the survivors that are away stay away for over an hour.
+    private final boolean hasLongAbsences;
+
+    Plots(SimulatedHistory history, boolean hasLongAbsences) {
+        this.hasLongAbsences = hasLongAbsences;
         this.history = history;
         this.cloud = history.cloud;
         this.random = history.random;
@@ -192,10 +199,15 @@ final class Plots {
         loseAllButFirst(start, size);
         SimulatedServer survivor = cloud.servers.getFirst();
         long leaves = start + random.nextInt(120);
-        long returns = leaves + random.nextInt(60, 200);
+        boolean isLong = hasLongAbsences && random.nextBoolean();
+        long returns = isLong ? LATE_RETURN : leaves + random.nextInt(60, 200);
+        int absence = (int) (returns - leaves) + (isLong ? SimulatedHistory.SLEEP : 0);
+        if (isLong) {
+            at(LATE_RETURN - random.nextInt(60, 120), history::sleep);
+        }
         switch (random.nextInt(4)) {
             case 0 -> at(leaves, () -> faults.restartTask(survivor));
-            case 1 -> at(leaves, () -> faults.kill(survivor, (int) (returns - leaves)));
+            case 1 -> at(leaves, () -> faults.kill(survivor, absence));
             case 2 -> {
                 at(leaves, () -> faults.stop(survivor));
                 at(returns, () -> faults.start(survivor));

@@ -47,8 +47,8 @@ final class SimulatedEc2 {
     final List<Troubled> troubles = new ArrayList<>();
 
     /// For how many seconds a terminated instance keeps its tags; AWS says only "a short while". By default it keeps
-    /// them for as long as EC2 lists it. `-Dsimulator.tagSeconds=60` sets another time.
-    long tagSeconds = Long.getLong("simulator.tagSeconds", Long.MAX_VALUE);
+    /// them for as long as EC2 lists it.
+    long tagSeconds = Long.MAX_VALUE;
 
     private final List<String> freeAddresses = new ArrayList<>();
     private final SplittableRandom random;

@@ -17,6 +17,10 @@ import java.util.SplittableRandom;
 final class SimulatedHistory {
 
     static final int STEP = 2;
+
+    /// The seconds of a [#sleep].
+    static final int SLEEP = 4000;
+
     private static final int HEALS = 480;
     private static final int ENDS = 570;
 
@@ -45,9 +49,8 @@ final class SimulatedHistory {
 
     long now;
 
-    /// Whether the servers have lifecycle hooks, as with the templates. `-Dsimulator.withoutHooks=true` takes them
-    /// away.
-    boolean hasHooks = !Boolean.getBoolean("simulator.withoutHooks");
+    /// Whether the servers have lifecycle hooks, as with the templates.
+    boolean hasHooks = true;
 
     /// Whether gossip has something to notice.
     boolean changed = true;
@@ -76,12 +79,26 @@ final class SimulatedHistory {
 
     /// With the cluster, the settings and the trouble that chance brings.
     static SimulatedHistory byChance(long seed, Weakness weakness) {
+        SimulatedHistory history = withoutStory(seed, weakness);
+        new Plots(history, /* hasLongAbsences= */ false).chooseByChance();
+        return history;
+    }
+
+    /// As [#byChance], with little that shows a survivor to new servers. They have no hooks, a terminated instance
+    /// loses its tags at once or after a minute, and a survivor may stay away for an hour.
+    static SimulatedHistory withoutHooks(long seed) {
+        SimulatedHistory history = withoutStory(seed, Weakness.NONE);
+        history.hasHooks = false;
+        history.cloud.tagSeconds = history.random.nextBoolean() ? 0 : 60;
+        new Plots(history, /* hasLongAbsences= */ true).chooseByChance();
+        return history;
+    }
+
+    private static SimulatedHistory withoutStory(long seed, Weakness weakness) {
         var random = new SplittableRandom(seed);
         int size = 3 + 2 * Math.max(0, random.nextInt(4) - 1);
         var setup = new Setup(size, settings(random), SimulatedNaming.of(seed, true), random.nextInt(3) == 0);
-        var history = new SimulatedHistory(seed, random, weakness, setup);
-        new Plots(history).chooseByChance();
-        return history;
+        return new SimulatedHistory(seed, random, weakness, setup);
     }
 
     private static RecoverySettings settings(SplittableRandom random) {
@@ -210,7 +227,7 @@ final class SimulatedHistory {
 
     /// Everybody sleeps for over an hour, in which EC2 forgets the terminated.
     void sleep() {
-        now += 4000;
-        shift += 4000;
+        now += SLEEP;
+        shift += SLEEP;
     }
 }

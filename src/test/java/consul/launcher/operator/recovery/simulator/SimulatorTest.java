@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,21 +45,36 @@ class SimulatorTest {
 
     @Test
     void findsNoViolationInAThousandHistoriesAndEndsEachWithALeaderOrAKnownGap() {
+        List<Oracle> oracles = play(seed -> SimulatedHistory.byChance(seed, Weakness.NONE));
+
+        assertHaveOnlyKnownGaps(oracles);
+        LEAST.forEach((event, least) -> {
+            long found = perThousand(oracles, oracle -> oracle.countOf(event) > 0);
+            assertTrue(found >= least, event + " in " + found + " of 1,000 histories");
+        });
+    }
+
+    @Test
+    void findsNoFurtherGapWithoutHooksAlthoughTagsVanishAndSurvivorsStayAwayForAnHour() {
+        assertHaveOnlyKnownGaps(play(SimulatedHistory::withoutHooks));
+    }
+
+    /// In the order of their seeds.
+    private static List<Oracle> play(LongFunction<SimulatedHistory> ofSeed) {
         List<Oracle> oracles = LongStream.range(0, HISTORIES)
                 .parallel()
-                .mapToObj(seed -> SimulatedHistory.byChance(seed, Weakness.NONE).run())
+                .mapToObj(seed -> ofSeed.apply(seed).run())
                 .toList();
-
         printCounts(oracles);
+        return oracles;
+    }
+
+    private static void assertHaveOnlyKnownGaps(List<Oracle> oracles) {
         List<Violation> violations = oracles.stream()
                 .map(Oracle::violation)
                 .flatMap(Optional::stream)
                 .toList();
         assertEquals(List.of(), violations);
-        LEAST.forEach((event, least) -> {
-            long found = perThousand(oracles, oracle -> oracle.countOf(event) > 0);
-            assertTrue(found >= least, event + " in " + found + " of 1,000 histories");
-        });
         for (Gap gap : Gap.values()) {
             long found = perThousand(oracles, oracle -> oracle.gaps.contains(gap));
             assertTrue(found <= MOST.getOrDefault(gap, 0), gap + " in " + found + " of 1,000 histories");
@@ -77,10 +94,11 @@ class SimulatorTest {
                     oracles.stream().filter(oracle -> oracle.gaps.contains(gap)).count());
         }
         System.out.println("of " + oracles.size() + " histories: " + counts);
-        Map<Set<Gap>, Long> replaced = oracles.stream()
-                .filter(oracle -> oracle.countOf(Event.DATA_REPLACED) > 0)
-                .collect(Collectors.groupingBy(oracle -> oracle.gaps, Collectors.counting()));
-        System.out.println("data replaced, by gaps: " + replaced);
+        Map<Set<Gap>, List<Integer>> replaced = IntStream.range(0, oracles.size())
+                .filter(seed -> oracles.get(seed).countOf(Event.DATA_REPLACED) > 0)
+                .boxed()
+                .collect(Collectors.groupingBy(seed -> oracles.get(seed).gaps));
+        System.out.println("the seeds that replace data, by gaps: " + replaced);
     }
 
     private static long perThousand(List<Oracle> oracles, Predicate<Oracle> condition) {
