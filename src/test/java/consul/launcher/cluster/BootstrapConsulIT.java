@@ -25,6 +25,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
 
     private static final String DENY = "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\"}, ";
     private static final String BLOCKED = "bootstrap blocked: " + instance(1) + " may hold the data";
+    private static final String SURVIVOR = "bootstrap blocked: " + instance(1) + " may be a survivor";
 
     /// `-hcl` is the strongest way to set the number.
     @Test
@@ -35,10 +36,10 @@ final class BootstrapConsulIT extends WithTaggedServers {
         lose(old, "stop");
 
         LocalAgent replacement = startServer(2, "-hcl=bootstrap_expect=1");
-        awaitWaiting(replacement, 1);
+        awaitWaiting(replacement, BLOCKED, 1);
         replacement.kill();
         LocalAgent restarted = startServer(2, "-hcl=bootstrap_expect=1");
-        awaitWaiting(restarted, 2);
+        awaitWaiting(restarted, BLOCKED, 2);
 
         cluster.ec2().command("start", "id=" + instance(1));
         startServer(1);
@@ -48,10 +49,47 @@ final class BootstrapConsulIT extends WithTaggedServers {
                 "the mark's end", () -> Files.notExists(restarted.data().resolve("launcher/founder")));
     }
 
-    /// @param starts how many the server has had
-    private static void awaitWaiting(LocalAgent server, int starts) {
+    /// No variable says that the group holds only servers, and EC2 lists no terminated instance with the tag.
+    @Test
+    void waitsForASilentSurvivorThatDoctorNamesAndThenGetsItsData() {
+        prepare(3, "");
+        for (int number = 1; number <= 3; number++) {
+            cluster.ec2().command("launch", server(number).instance() + tagsOf("servers") + ",age=86400");
+        }
+        List<LocalAgent> old = form(3);
+        write(old.getFirst(), "old");
         LocalCluster.until(
-                server::logTail, () -> !server.peers().isEmpty() || server.log().split(BLOCKED, -1).length > starts);
+                "its own copy", () -> old.getFirst().get("/v1/kv/old?stale").isPresent());
+        old.forEach(LocalAgent::kill);
+        old.subList(1, 3).forEach(this::terminateAndUntag);
+
+        LocalAgent first = startServer(4);
+        List<LocalAgent> others = List.of(startServer(5), startServer(6));
+        awaitWaiting(first, SURVIVOR, 1);
+        first.stop();
+        LocalAgent nextTask = startServer(4);
+        awaitWaiting(nextTask, SURVIVOR, 2);
+
+        String diagnosis = cluster.ask(nextTask, "doctor").exits(1).stdout();
+        List<String> problems =
+                diagnosis.lines().filter(row -> row.matches(".{12}problem .*")).toList();
+        assertEquals(1, problems.size(), diagnosis);
+        assertTrue(problems.getFirst().matches("leader .*" + SURVIVOR + ".*take the tag off it.*"), diagnosis);
+
+        startServer(1);
+        others.forEach(WithTaggedServers::awaitReady);
+        assertTrue(has(others.getFirst(), "old"));
+    }
+
+    private void terminateAndUntag(LocalAgent server) {
+        cluster.ec2().command("launch", server.spec().instance());
+        lose(server, "terminate");
+    }
+
+    /// @param starts how many the server has had
+    private static void awaitWaiting(LocalAgent server, String line, int starts) {
+        LocalCluster.until(
+                server::logTail, () -> !server.peers().isEmpty() || server.log().split(line, -1).length > starts);
         assertEquals(List.of(), server.peers(), server::logTail);
     }
 
@@ -67,7 +105,7 @@ final class BootstrapConsulIT extends WithTaggedServers {
         lose(old, "stop");
 
         LocalAgent replacement = startByConsulAgent(2);
-        awaitWaiting(replacement, 1);
+        awaitWaiting(replacement, BLOCKED, 1);
         lose(old, "terminate");
 
         awaitReady(replacement);

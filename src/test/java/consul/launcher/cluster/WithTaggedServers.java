@@ -54,9 +54,13 @@ abstract class WithTaggedServers {
     /// Launches an instance with the servers' tag, unless it is there already.
     void launch(int number, String group) {
         if (!cluster.ec2().has(instance(number))) {
-            String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=" + group;
-            cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + subnet.address(number) + tags);
+            cluster.ec2().command("launch", server(number).instance() + tagsOf(group));
         }
+    }
+
+    /// For the EC2 mock's command `launch`.
+    static String tagsOf(String group) {
+        return ",tag:Role=consul,tag:aws:autoscaling:groupName=" + group;
     }
 
     LocalAgent startServer(int number, String... arguments) {

@@ -32,7 +32,7 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
     private static final String IF_OUT_OF_REACH = "see whether 'consul members' shows the leader alive (gossip key, TCP"
             + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
 
-    private static final String ASK_AGAIN = "wait, and ask again in a minute";
+    static final String ASK_AGAIN = "wait, and ask again in a minute";
 
     /// A client that the servers refuse retries each request for 7 s, and so only seems to hang.
     boolean answers() {

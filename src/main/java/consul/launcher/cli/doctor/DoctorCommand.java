@@ -1,8 +1,10 @@
 package consul.launcher.cli.doctor;
 
+import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.health.FormationSurvey;
 import consul.launcher.cli.health.OutageSurvey;
 import consul.launcher.cli.snapshot.SnapshotAge;
@@ -11,6 +13,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
+import consul.launcher.operator.bootstrap.BootstrapReport;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LaunchException;
@@ -30,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// `doctor [agent ARGS…]`: checks everything that an agent needs, from the metadata service to the cluster, and prints
 /// what is fine, what isn't, and what to do about it. Changes no data. This class decides which checks run, and in
@@ -118,7 +122,7 @@ public final class DoctorCommand {
                         role,
                         target.process(),
                         new DiagnosisSurvey(context, target, role)::take,
-                        agent -> new FormationExam(agent, new FormationSurvey(target)::take, deadline, report),
+                        this::beginFormation,
                         ec2,
                         protections,
                         catalog,
@@ -126,6 +130,13 @@ public final class DoctorCommand {
                         report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
+    }
+
+    private FormationExam beginFormation(ConsulClient agent) {
+        var bootstrap = new BootstrapReport(new LauncherFiles(target.dataDirectory()));
+        Supplier<Optional<String>> bootstrapWait =
+                () -> bootstrap.read(context.clock().instant());
+        return new FormationExam(agent, new FormationSurvey(target)::take, bootstrapWait, deadline, report);
     }
 
     /// Comes before all other rows, since their remedies may restart a server.

@@ -7,6 +7,7 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
@@ -19,10 +20,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Says why an agent has never had a leader: by the [FormationRule], and in Consul's own words.
+/// Says why an agent has never had a leader: by the [BootstrapReport], by the [FormationRule], and in Consul's own
+/// words.
 final class FormationExam {
 
     private static final String TOPIC = "leader";
+    private static final String NO_LEADER = "the agent knows no leader: ";
 
     /// Enough for what Consul repeats often, such as an election, or a join by address.
     private static final Duration WATCH = Duration.ofSeconds(5);
@@ -38,19 +41,23 @@ final class FormationExam {
     private static final Pattern OTHER_PORT = Pattern.compile(":(8300|850[0-3]|8600)$");
 
     private final ConsulClient agent;
+    private final Supplier<Optional<String>> bootstrapWait;
     private final Deadline deadline;
     private final DoctorReport report;
     private final CompletableFuture<ApiAnswer<Optional<FormationFacts>>> facts;
 
     /// Begins to gather the facts, since a client's failing request takes as long here as in the other checks.
     ///
+    /// @param bootstrapWait reads the [BootstrapReport]
     /// @param deadline ends the wait for Consul's next attempt to join
     FormationExam(
             ConsulClient agent,
             Function<ConsulClient, ApiAnswer<Optional<FormationFacts>>> survey,
+            Supplier<Optional<String>> bootstrapWait,
             Deadline deadline,
             DoctorReport report) {
         this.agent = agent;
+        this.bootstrapWait = bootstrapWait;
         this.deadline = deadline;
         this.report = report;
         this.facts = Deadline.inBackground(() -> knowsLeader() ? FormationProbe.NO_FIRST_START : survey.apply(agent));
@@ -60,6 +67,20 @@ final class FormationExam {
     ///
     /// @param otherTagged the addresses of the other running instances with the tag; empty if EC2 wasn't asked
     Optional<Problem> find(Optional<List<String>> otherTagged) {
+        return ofBootstrap().or(() -> ofFormation(otherTagged));
+    }
+
+    /// Comes first, since Consul's warnings are then only about the instances that the launcher waits for.
+    private Optional<Problem> ofBootstrap() {
+        Optional<String> line = bootstrapWait.get();
+        if (line.isEmpty() || !agent.peers().equals(new ApiAnswer.Ok<>(List.of()))) {
+            return Optional.empty();
+        }
+        String[] parts = line.get().split(Pattern.quote(Decision.Blocked.NEXT), 2);
+        return Optional.of(new Problem(NO_LEADER + parts[0], parts.length == 2 ? parts[1] : AgentDiagnosis.ASK_AGAIN));
+    }
+
+    private Optional<Problem> ofFormation(Optional<List<String>> otherTagged) {
         ApiAnswer<Optional<FormationFacts>> answer = facts.join();
         if (answer instanceof ApiAnswer.Denied) {
             report.unchecked(TOPIC, "the cause can't be looked for: " + FormationProbe.IF_DENIED);
@@ -72,7 +93,7 @@ final class FormationExam {
         if (knowsLeader()) {
             return Optional.of(new Problem("the agent had no leader until just now", "ask again"));
         }
-        return cause.map(known -> new Problem("the agent knows no leader: " + known.what(), known.remedy()));
+        return cause.map(known -> new Problem(NO_LEADER + known.what(), known.remedy()));
     }
 
     private Optional<Problem> explain(FormationFacts found, Optional<List<String>> otherTagged) {

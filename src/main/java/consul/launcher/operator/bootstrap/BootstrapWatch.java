@@ -41,6 +41,7 @@ public final class BootstrapWatch {
     private final ClusterObserver observer;
     private final ConsulControl consul;
     private final RecoveryEvidence evidence;
+    private final BootstrapReport report;
 
     private Instant attemptEnds = Instant.MIN;
     private Instant nextPoll = Instant.MIN;
@@ -49,11 +50,16 @@ public final class BootstrapWatch {
     private long aliveServers;
 
     public BootstrapWatch(
-            BootstrapPolicy.Goal goal, ClusterObserver observer, ConsulControl consul, RecoveryEvidence evidence) {
+            BootstrapPolicy.Goal goal,
+            ClusterObserver observer,
+            ConsulControl consul,
+            RecoveryEvidence evidence,
+            BootstrapReport report) {
         this.goal = goal;
         this.observer = observer;
         this.consul = consul;
         this.evidence = evidence;
+        this.report = report;
     }
 
     /// Whether Consul was restarted to bootstrap, and hasn't opened its API or has just bootstrapped.
@@ -78,14 +84,23 @@ public final class BootstrapWatch {
             blockedSince = Optional.empty();
         }
         switch (decision) {
-            case Decision.Do(Permit permit) -> bootstrap(permit, step);
+            case Decision.Do(Permit permit) -> {
+                report.delete();
+                bootstrap(permit, step);
+            }
             case Decision.Blocked<Permit> blocked -> {
+                report.write(blocked.line("bootstrap"));
                 warnIfItLasts(blocked, step);
                 watchClosely(step);
             }
-            case Decision.Nothing(String why, String detail) -> step.info("no bootstrap: " + why + ": " + detail);
+            case Decision.Nothing(String why, String detail) -> {
+                report.delete();
+                step.info("no bootstrap: " + why + ": " + detail);
+            }
             case Decision.Wait(Instant until, String why, String detail) -> {
-                step.info("no bootstrap yet: " + why + ": " + detail);
+                String line = "no bootstrap yet: " + why + ": " + detail;
+                report.write(line);
+                step.info(line);
                 nextPoll = Collections.min(List.of(nextPoll, until));
                 watchClosely(step);
             }

@@ -8,6 +8,7 @@ import consul.launcher.common.protocol.Next;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.operator.blockers.RecoveryBlockersLog;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
+import consul.launcher.operator.bootstrap.BootstrapReport;
 import consul.launcher.operator.bootstrap.BootstrapWatch;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;
@@ -35,6 +36,7 @@ public final class QuorumTask implements Task {
     private final RecoveryBlockersLog blockersLog;
     private final RecoveryPlanVerifier verifier;
     private final RecoveryPreparation preparation;
+    private final BootstrapReport bootstrapReport;
     private final BootstrapWatch bootstrap;
 
     private boolean opened;
@@ -67,7 +69,9 @@ public final class QuorumTask implements Task {
         this.blockersLog = new RecoveryBlockersLog(context.log());
         this.verifier = new RecoveryPlanVerifier(context, evidence, reporter);
         this.preparation = new RecoveryPreparation(context, evidence, verifier, blockersLog);
-        this.bootstrap = new BootstrapWatch(context.goal(), context.observer(), context.consul(), evidence);
+        this.bootstrapReport = new BootstrapReport(context.files());
+        this.bootstrap =
+                new BootstrapWatch(context.goal(), context.observer(), context.consul(), evidence, bootstrapReport);
     }
 
     @Override
@@ -100,6 +104,7 @@ public final class QuorumTask implements Task {
         if (step.need().cause() == Need.Cause.SERVERS_CHANGED) {
             outage = null;
             reporter.endOutage();
+            bootstrapReport.delete();
             Next next = preparation.run(step.call());
             step.observe(blockersLog.observe());
             return next;

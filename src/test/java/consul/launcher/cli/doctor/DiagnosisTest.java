@@ -19,6 +19,7 @@ import consul.launcher.watch.health.HealthFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -296,6 +298,50 @@ final class DiagnosisTest {
         assertEquals(0, run("doctor"), this::said);
 
         line.out.assertHas("was elected meanwhile");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bootstrap blocked: i-d is silent. Next: start it | bootstrap blocked: i-d is silent: start it
+            no bootstrap yet: EC2 is waited for              | no bootstrap yet: EC2 is waited for: wait, and ask again in a minute
+            """)
+    void doctorNamesOnlyWhatTheBootstrapWaitsFor(String reported, String shown) throws IOException {
+        awaitBootstrap(reported, NOW);
+
+        assertEquals(1, run("doctor"), this::said);
+
+        List<String> rows =
+                said().lines().filter(row -> row.startsWith("leader")).toList();
+        assertEquals(List.of("leader      problem  the agent knows no leader: " + shown), rows);
+    }
+
+    @Test
+    void doctorNamesNoWaitThatAnEarlierTaskHasLeft() throws IOException {
+        awaitBootstrap("bootstrap blocked: i-d is silent", NOW.minus(Duration.ofMinutes(2)));
+
+        assertEquals(1, run("doctor"), this::said);
+
+        assertFalse(said().contains("bootstrap blocked"), this::said);
+    }
+
+    @Test
+    void doctorNamesNoWaitOfAServerThatHasJustJoinedACluster() throws IOException {
+        awaitBootstrap("bootstrap blocked: i-d is silent", NOW);
+        own.configuration = List.of(own.asVoter(), follower.asVoter(), leader.asVoter());
+
+        assertEquals(1, run("doctor"), this::said);
+
+        assertFalse(said().contains("bootstrap blocked"), this::said);
+    }
+
+    private void awaitBootstrap(String reported, Instant at) throws IOException {
+        for (FakeAgent server : List.of(own, follower, leader)) {
+            server.leader = "";
+            server.state = "Follower";
+            server.configuration = List.of();
+        }
+        write("data/launcher/bootstrap", reported + "\n");
+        Files.setLastModifiedTime(home.resolve("data/launcher/bootstrap"), FileTime.from(at));
     }
 
     @Test

@@ -33,6 +33,7 @@ final class BootstrapTest {
 
     private static final List<String> BOOTSTRAP = List.of("stop", "start to bootstrap");
     private static final long NEVER = -1;
+    private static final String REPORT = "launcher/bootstrap";
 
     private final Outage it = new Outage();
 
@@ -355,6 +356,49 @@ final class BootstrapTest {
         it.poll(it.launcher(), 9);
 
         assertFalse(it.said.has("[WARN]"), it.said::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"servers, bootstrap blocked:", "others, no bootstrap yet:"})
+    void reportsItsWaitForDoctorUntilItEnds(String group, String beginning) {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), group);
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 15);
+        String report = it.disk.texts.getOrDefault(REPORT, "");
+        assertTrue(report.startsWith(beginning) && report.contains(instance("d")), report);
+
+        it.instances.remove(instance("d"));
+        it.poll(launcher, 6);
+
+        assertFalse(it.disk.texts.containsKey(REPORT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takesItsReportBackOnceTheSilentServerAnswers(boolean isLeading) {
+        it.instances.put(instance("d"), State.RUNNING);
+        it.groups.put(instance("d"), "servers");
+        InProcessLauncher launcher = it.launcher();
+        it.poll(launcher, 15);
+        assertTrue(it.disk.texts.containsKey(REPORT));
+
+        it.raft("d", 100);
+        if (isLeading) {
+            it.raft("a", 100);
+            it.leader(Scene.address("d"));
+        }
+        it.poll(launcher, 6);
+
+        assertFalse(it.disk.texts.containsKey(REPORT));
+    }
+
+    @Test
+    void bootstrapsAlthoughItsReportCannotBeWritten() {
+        it.disk.broken.add(REPORT);
+        it.instances.put(instance("d"), State.RUNNING);
+
+        assertEquals(120, secondsUntilBootstrap());
     }
 
     /// Nothing says that the group holds only servers. The servers were just launched. `d` is a day old, runs in their

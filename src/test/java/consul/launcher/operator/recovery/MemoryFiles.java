@@ -21,7 +21,7 @@ public class MemoryFiles extends DataFiles implements RaftCopier {
     public final Map<String, String> texts;
 
     /// What can neither be read nor changed.
-    final Set<String> broken = new HashSet<>();
+    public final Set<String> broken = new HashSet<>();
     /// What can be read but not written, as on a full disk.
     final Set<String> unwritable = new HashSet<>();
 
