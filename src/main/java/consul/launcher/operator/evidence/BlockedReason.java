@@ -65,6 +65,13 @@ public enum BlockedReason implements Obstacle {
     NO_ANSWER(
             "an instance that could hold raft state did not answer",
             Advice.KEEP + "; if it is not a server, take the tag off it" + Advice.IF_GONE),
+    MOVED(
+            "a voter may have moved to an unknown instance, since gossip has shown it at a new address, or alive"
+                    + " although its instance is terminated",
+            "find out in EC2 what became of the data volume of {}. If another instance has it, don't recover: start"
+                    + " the server there, and let it be reached from here. If no instance has it, gossip was only late,"
+                    + " as just after this server's restart: recover by hand (" + Docs.page("recovery.md")
+                    + "#without-a-launcher)"),
     OUTDATED_VOTER(
             "enough voters answer, but their raft configurations differ so that none of them can be elected",
             "terminate {}: their logs are behind the best one, so nothing is lost with them"),

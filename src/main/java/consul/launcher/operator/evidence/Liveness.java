@@ -6,7 +6,9 @@ import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.ledger.AnswerIndex;
 import consul.launcher.operator.ledger.DeathProof;
+import consul.launcher.operator.ledger.ServerInstances;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,12 +48,11 @@ public final class Liveness {
             String detail = "raft id " + raftId + " was never seen on an instance";
             return Optional.of(new PossiblyAlive(BlockedReason.NAME_UNKNOWN, raftId, detail));
         }
-        for (String name : names) {
-            if (facts.ledger().proof(name).isEmpty()) {
-                return Optional.of(unproven(name));
-            }
-        }
-        return Optional.empty();
+        // A move comes last, since its step may be a recovery by hand.
+        return names.stream()
+                .filter(name -> facts.ledger().proof(name).isEmpty())
+                .min(Comparator.comparing(ServerInstances::isMove))
+                .map(this::unproven);
     }
 
     public boolean isDead(String raftId) {
@@ -68,6 +69,9 @@ public final class Liveness {
 
     /// Why an instance has no proof of death.
     PossiblyAlive unproven(String name) {
+        if (ServerInstances.isMove(name)) {
+            return new PossiblyAlive(BlockedReason.MOVED, name, name);
+        }
         if (!InstanceId.isOne(name)) {
             return new PossiblyAlive(
                     BlockedReason.NOT_AN_INSTANCE, name, "no node metadata instance-id was seen of " + name);

@@ -17,7 +17,6 @@ import consul.launcher.operator.cluster.LocalAgentAnswers;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.operator.ledger.ServerInstances;
-import consul.launcher.operator.ledger.StaleGossip;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +41,6 @@ public final class RecoveryEvidence {
     public final ServerInstances instances = new ServerInstances();
     public final LeaderSightings sightings = new LeaderSightings();
 
-    private final StaleGossip staleGossip = new StaleGossip();
     private final RecoverySettings settings;
     private final ClusterObserver observer;
     private final LauncherFiles files;
@@ -120,9 +118,7 @@ public final class RecoveryEvidence {
         self.ifPresent(allAnswers::add);
 
         RecoveryLedger known = ledger.get().observe(seen.ec2(), seen.instanceId());
-        staleGossip.doubt(instances.unseen(servers), allAnswers, seen.refusals(), known);
         known = instances.learn(known, servers, allAnswers, catalog);
-        known = staleGossip.settle(known, servers, seen.at());
         Optional<Instances> listed = Ec2Answers.trusted(seen.ec2().byId(), seen.instanceId());
         if (listed.isPresent()) {
             known = ServerInstances.forgetMereNames(known, servers, allAnswers, listed.get());

@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out which instance each server runs on, for the ledger. Gossip has no node metadata, so the sources are, in
 /// this order: the server's own answer, the catalog, a node name that is an instance id.
 public final class ServerInstances {
+
+    /// The ledger's entry for a server that may have moved: its node name and its address in gossip.
+    private static final Pattern MOVE = Pattern.compile(" at [\\p{XDigit}.:]++$");
 
     /// A server under one node name.
     private record Node(String raftId, String name) {}
@@ -38,12 +41,9 @@ public final class ServerInstances {
         memory.lastSeen().forEach(this::remember);
     }
 
-    /// The members whose raft id no earlier round has shown.
-    public List<Member> unseen(List<Member> members) {
-        Set<String> seen = lastSeen.keySet().stream().map(Node::raftId).collect(Collectors.toSet());
-        return members.stream()
-                .filter(member -> !seen.contains(member.id().orElse("")))
-                .toList();
+    /// Whether one of the ledger's [names][RecoveryLedger#names] records a move.
+    public static boolean isMove(String name) {
+        return MOVE.matcher(name).find();
     }
 
     /// Returns the ledger with what this round shows.
@@ -63,7 +63,8 @@ public final class ServerInstances {
             if (answers.from(member).isEmpty()) {
                 confirmed = wasConfirmed(member);
                 if (mayHaveMoved(member, names.of(raftId), ledger)) {
-                    names.add(raftId, unknownInstanceOf(member));
+                    // This is no instance id, so nothing proves the server dead until its new instance is known.
+                    names.add(raftId, member.name() + " at " + member.address());
                     confirmed = false;
                 }
                 if (!confirmed || !InstanceNames.areInstances(names.of(raftId))) {
@@ -74,11 +75,6 @@ public final class ServerInstances {
         }
         reports.forEach(report -> names.locate(report.raftId(), report.name()));
         return names.putInto(ledger);
-    }
-
-    /// The entry for a moved server. It is no instance id, so nothing proves the server dead until that is known.
-    static String unknownInstanceOf(Member member) {
-        return member.name() + " at " + member.address();
     }
 
     /// Learns the instance of a server that doesn't answer from the catalog, or else from its node name.
@@ -99,6 +95,9 @@ public final class ServerInstances {
     }
 
     /// Whether a server has a new address, or is alive again although its known instances are terminated.
+    ///
+    /// Just after this agent's start, gossip can still show a dead server alive. That counts too, since a server
+    /// that has moved with its address and is then cut off looks exactly the same.
     private boolean mayHaveMoved(Member member, Set<String> instances, RecoveryLedger ledger) {
         Sighting before = lastSighting(member);
         if (before != null && !before.address().equals(member.address())) {

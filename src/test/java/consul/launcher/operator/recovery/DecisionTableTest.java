@@ -59,6 +59,7 @@ class DecisionTableTest {
             a newcomer is silent                     | drill: running d                                   | NO_ANSWER[i-0000000d]
             a newcomer is stopped                    | drill: stopped d                                   | MAY_COME_BACK[i-0000000d]
             a voter is no instance                   | abc: renamed a, running b                          | NOT_AN_INSTANCE[web-1]
+            a voter may have moved                   | drill: moved a                                     | MOVED[i-0000000a at 10.0.0.10]
             a voter was never seen                   | abc: forgotten a, running b                        | NAME_UNKNOWN[id-a]
             the agent does not answer                | abc: running a, running b, silent c                | NO_LOCAL_ANSWER
             own instance without the tag             | drill: untagged c                                  | OWN_INSTANCE_UNSEEN[i-0000000c]
@@ -119,6 +120,7 @@ class DecisionTableTest {
                             .state(which, State.RUNNING)
                             .untagged(which);
                 case "renamed" -> scene.renamed(which, "web-1");
+                case "moved" -> scene.mayHaveMoved(which);
                 case "forgotten" -> scene.forgotten(which);
                 case "ec2" -> scene.ec2Fails(AwsFailure.Kind.valueOf(which));
                 case "leader" -> scene.leaderSeenBy("d", NOW.minusSeconds(Long.parseLong(which)));

@@ -16,7 +16,6 @@ import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.operator.ledger.LedgerFile;
@@ -29,13 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Recovery among servers whose node names aren't the ids of their instances.
 final class NodeNamesTest {
 
     private static final String FORGOTTEN_INSTANCE = "i-000000ff";
+    private static final String MOVED = "recovery blocked: a voter may have moved to an unknown instance";
 
     private final Outage it = new Outage();
     private final InProcessLauncher launcher = it.launcher();
@@ -148,61 +147,54 @@ final class NodeNamesTest {
         it.calm(launcher);
         it.lose();
 
-        assertBlocked(it.launcher(), "a voter never told which EC2 instance it runs on");
+        assertBlocked(it.launcher(), MOVED);
+    }
+
+    /// Both moved with their addresses while this server's task was away, and have a leader. This server hears only
+    /// their gossip, and is then cut off.
+    @Test
+    void recoversNothingBesideTwoServersThatMovedWhileItWasAway() {
+        it.calm(launcher);
+        launcher.kill();
+        it.maxLoss = Duration.ofMinutes(5);
+        it.lose();
+        it.pass(Duration.ofSeconds(90));
+        List.of("b", "c").forEach(letter -> gossip(letter, instance(letter), letter));
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 10);
+        List.of("b", "c").forEach(it::fail);
+
+        assertBlocked(restarted, MOVED);
     }
 
     @Test
-    void recoversAfterARestartAtWhichGossipStillShowsADeadServerAlive() {
-        InProcessLauncher restarted = restartWhileGossipShowsAlive("c", 10);
+    void namesTheMoveAndBothStepsIfGossipShowsADeadServerAliveAtARestart() {
+        it.calm(launcher);
+        it.lose();
+        gossip("c", instance("c"), "c");
+        InProcessLauncher restarted = it.launcher();
+        it.poll(restarted, 10);
+        it.fail("c");
 
-        assertRecovers(restarted);
+        assertBlocked(restarted, MOVED);
+        it.said.assertHas("the data volume of i-0000000c at 10.0.0.12. If another instance has it, don't recover");
+        it.said.assertHas("If no instance has it, gossip was only late");
         assertFalse(it.said.has("never told"), it.said::toString);
     }
 
     @ParameterizedTest
-    @CsvSource({"d, 10", "c, 90"})
-    void provesNoServerDeadThatIsAliveAfterARestartAtANewAddressOrForLong(String at, int seconds) {
-        InProcessLauncher restarted = restartWhileGossipShowsAlive(at, seconds);
-
-        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
-    }
-
-    @Test
-    void provesNoServerDeadThatIsAliveAfterARestartForAsLongAsEc2IsDown() {
+    @ValueSource(strings = {"b", "c"})
+    void advisesNoRecoveryByHandForAMoveWhileAnInstanceIsOnlyStopped(String stopped) {
+        gossip("c", "host-c", "c");
+        it.calm(launcher);
+        it.reports.remove("c");
+        gossip("c", "host-c", "d");
         it.calm(launcher);
         it.lose();
-        gossip("c", instance("c"), "c");
-        InProcessLauncher restarted = it.launcher();
-        it.poll(restarted, 15);
-        it.failure = Optional.of(new AwsFailure(AwsFailure.Kind.UNREACHABLE, "down", "down"));
-        it.poll(restarted, 600);
-        it.fail("c");
-        it.failure = Optional.empty();
+        it.instances.put(instance(stopped), State.STOPPED);
 
-        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
-    }
-
-    @Test
-    void provesNoServerDeadThatIsAliveAfterARestartUnderALeader() {
-        it.calm(launcher);
-        it.fail("c");
-        it.instances.put(instance("c"), State.TERMINATED);
-        assertTrue(it.pollUntil(launcher, () -> hasSeenTerminated("c")), it.said::toString);
-        gossip("c", instance("c"), "c");
-        InProcessLauncher restarted = it.launcher();
-        it.poll(restarted, 1800);
-        it.lose();
-
-        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
-    }
-
-    @Test
-    void provesNoServerDeadThatWasAliveAfterARestartAndFailedUnwatched() {
-        InProcessLauncher restarted = restartWhileGossipShowsAlive("c", 10);
-        restarted.kill();
-        it.pass(Duration.ofMinutes(5));
-
-        assertBlocked(it.launcher(), "a voter never told which EC2 instance it runs on");
+        assertBlocked(launcher, "Next: start " + instance(stopped));
+        assertFalse(it.said.has(MOVED), it.said::toString);
     }
 
     @Test
@@ -214,57 +206,11 @@ final class NodeNamesTest {
         it.poll(launcher, 15);
         it.fail("c");
 
-        assertBlocked(launcher, "a voter never told which EC2 instance it runs on");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"refuses the token", "has a second name"})
-    void provesNoServerDeadThatShowsAnotherSignOfLifeAfterARestart(String sign) {
-        it.calm(launcher);
-        it.lose();
-        if (sign.equals("refuses the token")) {
-            gossip("c", instance("c"), "c");
-            it.refusals.put("c", "agent = \"read\"");
-        } else {
-            it.members.add(Scene.member("host-c", id("c"), address("c"), Member.Status.ALIVE));
-        }
-        InProcessLauncher restarted = it.launcher();
-        it.poll(restarted, 10);
-        it.fail("c");
-        it.refusals.clear();
-
-        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
-    }
-
-    @Test
-    void provesNoServerDeadThatLeavesAndComesBackAfterARestart() {
-        it.calm(launcher);
-        it.lose();
-        gossip("c", instance("c"), "c");
-        InProcessLauncher restarted = it.launcher();
-        it.poll(restarted, 10);
-        it.members.set(it.members.size() - 1, Scene.member(instance("c"), id("c"), address("c"), Member.Status.LEFT));
-        it.poll(restarted, 6);
-        gossip("c", instance("c"), "c");
-        it.poll(restarted, 6);
-        it.fail("c");
-
-        assertBlocked(restarted, "a voter never told which EC2 instance it runs on");
+        assertBlocked(launcher, MOVED);
     }
 
     private boolean hasSeenTerminated(String letter) {
         return assertDoesNotThrow(() -> LedgerFile.read(it.files)).wasTerminated(instance(letter));
-    }
-
-    /// The quorum is lost, and the survivor's new launcher sees `c` alive in gossip before it fails.
-    private InProcessLauncher restartWhileGossipShowsAlive(String at, int seconds) {
-        it.calm(launcher);
-        it.lose();
-        gossip("c", instance("c"), at);
-        InProcessLauncher restarted = it.launcher();
-        it.poll(restarted, seconds);
-        it.fail("c");
-        return restarted;
     }
 
     @Test
@@ -425,6 +371,6 @@ final class NodeNamesTest {
         it.disk.unwritable.clear();
         it.lose();
 
-        assertBlocked(launcher, "a voter never told which EC2 instance it runs on");
+        assertBlocked(launcher, MOVED);
     }
 }

@@ -81,6 +81,7 @@ public class Outage implements InProcessLauncher.World, Agents {
     public final LauncherFiles files = new LauncherFiles(disk);
     public Instant now = Instant.parse("2026-11-22T12:00:00Z");
     RecoveryMode mode = RecoveryMode.AUTO;
+    Duration maxLoss = Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue();
 
     /// What the agents say, by letter; one that is down isn't there.
     public final Map<String, AgentReport> reports = new TreeMap<>();
@@ -206,11 +207,7 @@ public class Outage implements InProcessLauncher.World, Agents {
     // ---- the launcher
 
     public RecoverySettings settings() {
-        return new RecoverySettings(
-                mode,
-                RecoverySettings.LEAST_CONFIRMATION,
-                Variables.CONSUL_QUORUM_RECOVERY_MAX_LOSS.defaultValue(),
-                Optional.of("Role=consul"));
+        return new RecoverySettings(mode, RecoverySettings.LEAST_CONFIRMATION, maxLoss, Optional.of("Role=consul"));
     }
 
     @Override

@@ -223,6 +223,14 @@ public final class Scene {
         return forgotten(letter).member(letter, member(name, id(letter), address(letter), Member.Status.FAILED));
     }
 
+    /// A server that gossip has shown alive after its instance was terminated.
+    Scene mayHaveMoved(String letter) {
+        var names = new InstanceNames(ledger);
+        names.add(id(letter), instance(letter) + " at " + Member.host(address(letter)));
+        ledger = names.putInto(ledger);
+        return this;
+    }
+
     /// A server of the configuration that was never seen in gossip.
     Scene forgotten(String letter) {
         TreeMap<String, Set<String>> names = new TreeMap<>(ledger.names());

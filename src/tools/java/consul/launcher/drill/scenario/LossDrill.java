@@ -18,6 +18,9 @@ import java.util.List;
 /// Losses and replacements of servers in a cluster that has just formed, and the steps that other scenarios share.
 public record LossDrill(Stage stage) {
 
+    /// What a restarted survivor logs if the replacements' gossip still shows a dead server alive.
+    private static final String MOVED = "recovery blocked: a voter may have moved";
+
     public void play(Scenario scenario) {
         stage.form(scenario.servers());
         switch (scenario) {
@@ -68,8 +71,47 @@ public record LossDrill(Stage stage) {
         LocalAgent survivor = stage.servers().getFirst();
         Instant lost = loseOthers(survivor);
         survivor.stop();
-        recovered(stage.instances().restart(survivor), lost);
-        Stage.require(stage.applied() == 1, "one plan was applied");
+        LocalAgent again = stage.instances().restart(survivor);
+        stage.await().noLeader(again);
+        stage.until(
+                "a leader, or a move that blocks the recovery",
+                () -> again.leader().isPresent() || again.log().contains(MOVED));
+        boolean isBlocked = again.leader().isEmpty();
+        stage.report().figure("blocked by late gossip", isBlocked ? 1 : 0);
+        if (isBlocked) {
+            recoverByHand(again);
+        } else {
+            requireRecovery(again, lost, Duration.ZERO);
+            Stage.require(stage.applied() == 1, "one plan was applied");
+        }
+    }
+
+    /// The steps of "Without a launcher" in docs/recovery.md, for the only server with raft data.
+    private void recoverByHand(LocalAgent survivor) {
+        Path backup = stage.cluster().share("backup");
+        Running.Finished saved =
+                stage.cluster().shell(survivor, "consul snapshot save -stale " + backup.resolve("state.snap"));
+        Stage.require(
+                saved.exitCode() == 0 || saved.stderr().contains("nothing new to snapshot"),
+                "the snapshot ends as the page says: " + saved);
+        List<LocalAgent> servers = stage.servers();
+        servers.forEach(LocalAgent::stop);
+
+        Path raft = survivor.data().resolve("raft");
+        Command.of("cp", "-a", raft, backup).run().exits(0);
+        Stage.require(Files.exists(raft.resolve("peers.info")), "raft/peers.info exists");
+        String peers = "[{\"id\": \"%s\", \"address\": \"%s\", \"non_voter\": false}]"
+                .formatted(
+                        read(survivor.data().resolve("node-id")).strip(),
+                        survivor.spec().raftAddress());
+        Unchecked.io(() -> Files.writeString(raft.resolve("peers.json"), peers));
+        stage.report().note("peers.json is written by hand");
+
+        servers.forEach(stage.instances()::restart);
+        LocalAgent first = stage.servers().getFirst();
+        stage.await().leader(first);
+        stage.await().voters(first, servers.size());
+        requireData();
     }
 
     private void killed() {
@@ -251,6 +293,10 @@ public record LossDrill(Stage stage) {
     /// @param more the time that the leader may take longer than usual
     private void recovered(LocalAgent survivor, Instant lost, Duration more) {
         stage.await().noLeader(survivor);
+        requireRecovery(survivor, lost, more);
+    }
+
+    private void requireRecovery(LocalAgent survivor, Instant lost, Duration more) {
         stage.await().leader(survivor);
         Instant leader = Instant.now();
         stage.report()
@@ -271,6 +317,11 @@ public record LossDrill(Stage stage) {
 
     private void requireNothingApplied() {
         Stage.require(stage.applied() == 0, "no plan was applied");
+    }
+
+    /// The dead servers alone may have had the last writes.
+    void requireData() {
+        Stage.require(stage.lost() < 10, "the data is there");
     }
 
     void requireUntouched() {

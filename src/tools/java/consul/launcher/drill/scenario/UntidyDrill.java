@@ -142,16 +142,11 @@ public record UntidyDrill(Stage stage) {
                 () -> !stage.cluster().ec2().groupWaitsFor(survivor.spec().id()));
         stage.faults().lose(survivor, "terminate");
         stage.await().voters(heir, 3);
-        requireData();
+        new LossDrill(stage).requireData();
     }
 
     private void requireRecovery(LocalAgent survivor) {
         stage.await().voters(survivor, stage.servers().size());
-        requireData();
-    }
-
-    /// The dead servers alone may have had the last writes.
-    private void requireData() {
-        Stage.require(stage.lost() < 10, "the data is there");
+        new LossDrill(stage).requireData();
     }
 }

@@ -16,7 +16,7 @@ public enum Scenario {
     SURVIVOR_AWAY("2 terminated, and the survivor is down while the second replacement joins: its data stays"),
     EMPTY_CLUSTER("2 terminated, the third stopped, and 3 replacements: they wait for it, and the data stays"),
     LAST_COPY("2 terminated, and the third is about to be: it recovers, and hands the data on"),
-    RESTARTED("3 servers, 2 terminated, and the task of the third is restarted meanwhile: recovered nevertheless"),
+    RESTARTED("3 servers, 2 terminated, and the third is restarted meanwhile: recovered, by hand if gossip was late"),
     KILLED("3 servers, 2 terminated, and the launcher of the third is killed in the midst of the recovery"),
     STOPPED("3 servers, 2 stopped: they may come back, so nothing is done, and they do"),
     PARTITION("3 servers, 2 cut off, EC2 says running: nothing is done, and they come back"),

@@ -130,7 +130,7 @@ final class OnCall {
             return;
         }
         switch (reason) {
-            case NAME_UNKNOWN, NOT_AN_INSTANCE, NOT_FOUND -> bringBackOrRecoverByHand(named);
+            case NAME_UNKNOWN, NOT_AN_INSTANCE, NOT_FOUND, MOVED -> bringBackOrRecoverByHand(named);
             case MAY_COME_BACK -> named.forEach(hands::start);
             case ALIVE, NO_ANSWER, OUTDATED_VOTER -> named.forEach(hands::terminate);
             case OWN_INSTANCE_UNSEEN -> named.forEach(server -> server.tagged = true);
@@ -148,7 +148,7 @@ final class OnCall {
     /// as it is told.
     private boolean isTrue(BlockedReason reason, List<SimulatedServer> named) {
         return switch (reason) {
-            case NAME_UNKNOWN, NOT_AN_INSTANCE, PROOF_INCOMPLETE -> true;
+            case NAME_UNKNOWN, NOT_AN_INSTANCE, MOVED, PROOF_INCOMPLETE -> true;
             case NOT_FOUND -> named.stream().anyMatch(SimulatedServer::isGone);
             case MAY_COME_BACK -> named.stream().anyMatch(server -> server.state != State.RUNNING);
             case ALIVE, NO_ANSWER -> named.stream().anyMatch(server -> !server.isGone() && !server.up);
