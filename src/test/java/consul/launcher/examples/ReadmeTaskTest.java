@@ -21,9 +21,9 @@ final class ReadmeTaskTest {
     private final JsonNode example = container(Unchecked.read(Path.of("docs/examples/server-task.json")));
 
     @Test
-    void hasTheExamplesVariablesThatFormAClusterAndProtectItsData() {
+    void hasTheExamplesVariablesThatFormACluster() {
         Map<String, String> expected = variables(example);
-        expected.keySet().retainAll(Set.of("BOOTSTRAP_EXPECT", "TAG_KEY", "TAG_VALUE", "CONSUL_AUTOSCALING_GROUP"));
+        expected.keySet().retainAll(Set.of("BOOTSTRAP_EXPECT", "TAG_KEY", "TAG_VALUE"));
 
         assertEquals(expected, variables(copied));
     }

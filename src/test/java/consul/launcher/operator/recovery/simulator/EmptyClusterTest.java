@@ -201,6 +201,18 @@ final class EmptyClusterTest {
         assertEquals(1, play(Weakness.STARTS_BESIDE_ANYBODY, script).countOf(Event.DATA_REPLACED));
     }
 
+    /// A fourth server has joined 100 s before the loss of the three others.
+    @Test
+    void stillBootstrapsWithoutHooksBesideASurvivorThatIsHardlyOlderThanTheNewServers() {
+        Oracle oracle = playWithoutHooks(cast -> {
+            cast.at(-100, Faults::launchBlank);
+            cast.at(0, faults -> faults.terminate(cast.survivor()));
+            cast.at(0, faults -> faults.kill(cast.history().cloud.servers.get(3), 300));
+        });
+
+        assertHasOnly(Gap.NO_HOOKS, oracle);
+    }
+
     @Test
     void stillBootstrapsBesideASurvivorWithoutTheTag() {
         Oracle oracle = play(Weakness.NONE, cast -> {

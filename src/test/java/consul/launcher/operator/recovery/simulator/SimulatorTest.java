@@ -41,7 +41,7 @@ class SimulatorTest {
 
     /// Of a thousand histories at most so many have the gap. That is about twice as many as do.
     private static final Map<Gap, Integer> MOST =
-            Map.of(Gap.NO_LAUNCHER, 15, Gap.NO_TAG, 1, Gap.OLD_DISK, 2, Gap.DEAD_TOO_EARLY, 2);
+            Map.of(Gap.NO_LAUNCHER, 15, Gap.NO_TAG, 1, Gap.NO_HOOKS, 1, Gap.OLD_DISK, 2, Gap.DEAD_TOO_EARLY, 2);
 
     @Test
     void findsNoViolationInAThousandHistoriesAndEndsEachWithALeaderOrAKnownGap() {
@@ -55,7 +55,7 @@ class SimulatorTest {
     }
 
     @Test
-    void findsNoFurtherGapWithoutHooksAlthoughTagsVanishAndSurvivorsStayAwayForAnHour() {
+    void findsNoViolationWithoutHooksAlthoughTagsVanishAndSurvivorsStayAwayForAnHour() {
         assertHaveOnlyKnownGaps(play(SimulatedHistory::withoutHooks));
     }
 
