@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// When `status` reports a restore, on one real server that takes snapshots at the default interval.
+/// When `status` advises a restore, on one real server that takes snapshots at the default interval.
 final class WaitingRestoreConsulIT {
 
     private static final String ADVICE = "a restore waits";
@@ -115,8 +115,10 @@ final class WaitingRestoreConsulIT {
     }
 
     private LocalAgent start(String instance) {
-        Map<String, String> variables =
-                Map.of("CONSUL_SNAPSHOT_URL", "file://" + store(), "CONSUL_HTTP_ADDR", address + ":8500");
+        Map<String, String> variables = Map.of(
+                "CONSUL_SNAPSHOT_URL", "file://" + store(),
+                "CONSUL_SNAPSHOT_RESTORE", "advise",
+                "CONSUL_HTTP_ADDR", address + ":8500");
         return cluster.start(LocalAgent.Spec.server(instance, address), variables);
     }
 
