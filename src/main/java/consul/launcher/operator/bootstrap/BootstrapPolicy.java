@@ -65,14 +65,15 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                 "once it answers, this goes on by itself");
         static final Reason SILENT = new Reason(
                 "{} may hold the data of an earlier cluster, and doesn't answer",
-                "start it and its server, or let it be reached from here; if it has no data, terminate it or take the"
-                        + " tag off it. See \"The first bootstrap\" in " + Docs.page("recovery.md"));
+                "start it and its server, or let it be reached from here (TCP 8300 and 8500); if it has no data,"
+                        + " terminate it or take the tag off it. See \"The first bootstrap\" in "
+                        + Docs.page("recovery.md"));
         static final Reason SURVIVOR = new Reason(
                 "{} may be a survivor with the data of an earlier cluster: it is older than most new servers of its"
                         + " group, and doesn't answer. A first deployment onto new instances of a shared group waits"
                         + " until its older tagged instances run an agent, or lose the tag",
-                "if it ran a server, start that server, or let it be reached from here; if it has no data, start an"
-                        + " agent there, or take the tag off it. See \"The first bootstrap\" in "
+                "if it ran a server, start that server, or let it be reached from here; if it has no data, take the"
+                        + " tag off it. A client there ends the wait only without TLS. See \"The first bootstrap\" in "
                         + Docs.page("recovery.md"));
     }
 

@@ -18,6 +18,9 @@ record SurvivorRule(int expectedServers, List<Ec2Instance> newServers) {
     /// Two launches that are no further apart than this count as one.
     private static final Duration SAME_LAUNCH = Duration.ofMinutes(2);
 
+    /// Long enough for an instance to boot, and for ECS to start its task.
+    private static final Duration BOOT = Duration.ofMinutes(15);
+
     boolean looksLikeSurvivor(Ec2Instance silent) {
         return silent.launches()
                 .filter(this::mayHaveSurvived)
@@ -28,7 +31,13 @@ record SurvivorRule(int expectedServers, List<Ec2Instance> newServers) {
     /// The loss of a single server leaves no survivor, unless its instance was only stopped. The log then asks to start
     /// that instance, which runs minutes before its server does.
     private boolean mayHaveSurvived(Launches silent) {
-        return expectedServers > 1 || isLaterLaunch(silent.last(), silent.first());
+        return expectedServers > 1 || (isLaterLaunch(silent.last(), silent.first()) && wasStartedLately(silent));
+    }
+
+    private boolean wasStartedLately(Launches silent) {
+        return newServers.stream()
+                .flatMap(server -> server.launches().stream())
+                .anyMatch(server -> silent.last().plus(BOOT).isAfter(server.first()));
     }
 
     /// Fewer servers than expected are known if gossip can't be read, and ECS is replacing the others' tasks.

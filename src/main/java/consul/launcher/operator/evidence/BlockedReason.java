@@ -54,6 +54,13 @@ public enum BlockedReason implements Obstacle {
             "start {}, which brings the quorum back without any loss; if you terminate them instead, writes that"
                     + " only they have are lost"),
     ALIVE("a voter's instance is running: this looks like a partition, not like a loss", Advice.KEEP + Advice.IF_GONE),
+    MOVED(
+            "a voter may have moved to an unknown instance, since gossip has shown it at a new address, or alive"
+                    + " although its instance is terminated",
+            "look in EC2 for {}: for a server at that address, and for its data volume or a copy of it. If you find"
+                    + " any, don't recover: start the server there, and let it be reached from here. Only if none is"
+                    + " left, as when gossip was late at this server's restart, recover by hand ("
+                    + Docs.page("recovery.md") + "#if-a-voter-may-have-moved)"),
     NOT_FOUND(
             "EC2 does not know a voter's instance, which alone proves nothing",
             "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand" + " ("
@@ -65,13 +72,6 @@ public enum BlockedReason implements Obstacle {
     NO_ANSWER(
             "an instance that could hold raft state did not answer",
             Advice.KEEP + "; if it is not a server, take the tag off it" + Advice.IF_GONE),
-    MOVED(
-            "a voter may have moved to an unknown instance, since gossip has shown it at a new address, or alive"
-                    + " although its instance is terminated",
-            "find out in EC2 what became of the data volume of {}. If another instance has it, don't recover: start"
-                    + " the server there, and let it be reached from here. If no instance has it, gossip was only late,"
-                    + " as just after this server's restart: recover by hand (" + Docs.page("recovery.md")
-                    + "#without-a-launcher)"),
     OUTDATED_VOTER(
             "enough voters answer, but their raft configurations differ so that none of them can be elected",
             "terminate {}: their logs are behind the best one, so nothing is lost with them"),

@@ -48,11 +48,10 @@ public final class Liveness {
             String detail = "raft id " + raftId + " was never seen on an instance";
             return Optional.of(new PossiblyAlive(BlockedReason.NAME_UNKNOWN, raftId, detail));
         }
-        // A move comes last, since its step may be a recovery by hand.
         return names.stream()
                 .filter(name -> facts.ledger().proof(name).isEmpty())
-                .min(Comparator.comparing(ServerInstances::isMove))
-                .map(this::unproven);
+                .map(this::unproven)
+                .min(Comparator.comparing(PossiblyAlive::reason));
     }
 
     public boolean isDead(String raftId) {

@@ -446,6 +446,14 @@ final class BootstrapTest {
         }
 
         @Test
+        void waitsTwoMinutesAsTheOnlyServerIfTheInstanceWasStartedLongAgo() {
+            it.variables.put("BOOTSTRAP_EXPECT", "1");
+            launched("d", DAY, 60);
+
+            assertWaitsTwoMinutes();
+        }
+
+        @Test
         void saysWhatTheWaitCostsInASharedGroup() {
             it.poll(it.launcher(), 15);
 

@@ -60,6 +60,7 @@ class DecisionTableTest {
             a newcomer is stopped                    | drill: stopped d                                   | MAY_COME_BACK[i-0000000d]
             a voter is no instance                   | abc: renamed a, running b                          | NOT_AN_INSTANCE[web-1]
             a voter may have moved                   | drill: moved a                                     | MOVED[i-0000000a at 10.0.0.10]
+            a move comes before an unknown instance  | abc: purged a, purged b, moved a                   | MOVED[i-0000000a at 10.0.0.10]
             a voter was never seen                   | abc: forgotten a, running b                        | NAME_UNKNOWN[id-a]
             the agent does not answer                | abc: running a, running b, silent c                | NO_LOCAL_ANSWER
             own instance without the tag             | drill: untagged c                                  | OWN_INSTANCE_UNSEEN[i-0000000c]

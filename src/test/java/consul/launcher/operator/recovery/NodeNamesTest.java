@@ -177,8 +177,8 @@ final class NodeNamesTest {
         it.fail("c");
 
         assertBlocked(restarted, MOVED);
-        it.said.assertHas("the data volume of i-0000000c at 10.0.0.12. If another instance has it, don't recover");
-        it.said.assertHas("If no instance has it, gossip was only late");
+        it.said.assertHas("at 10.0.0.12: for a server at that address, and for its data volume or a copy of it");
+        it.said.assertHas("Only if none is left, as when gossip was late");
         assertFalse(it.said.has("never told"), it.said::toString);
     }
 
