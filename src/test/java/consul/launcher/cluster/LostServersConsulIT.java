@@ -22,6 +22,7 @@ final class LostServersConsulIT extends WithSnapshots {
     @Test
     void namesTheLossOfAllServersAndWorksAgainAfterTheRestore() {
         prepare("");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = startServer(1);

@@ -39,6 +39,7 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
     @Test
     void passesSoonAfterARestoreByHand() {
         prepare("");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
         lose(formWithSnapshot(), "terminate");
         LocalAgent server = startServer(2);
         awaitCheck(server, "critical", "By hand: consul-launcher snapshot restore");

@@ -42,6 +42,7 @@ public final class AlarmDrill {
         stage.starter().set("CONSUL_STATUS_LOG", Alarm.MARK);
         stage.starter().set("CONSUL_QUORUM_RECOVERY", "advise");
         stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("snapshots"));
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "advise");
         switch (scenario) {
             case ALARMS_OUTAGE -> outage();
             case ALARMS_LOSS -> lossOfAll();
