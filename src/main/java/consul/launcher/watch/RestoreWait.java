@@ -57,7 +57,7 @@ final class RestoreWait {
         if (over) {
             return;
         }
-        if (isRestoreDecided() || hasLongBeenSilent()) {
+        if (isRestoreDecided() || decidesForRunningCluster() || hasLongBeenSilent()) {
             end();
             return;
         }
@@ -99,6 +99,13 @@ final class RestoreWait {
 
     private boolean isRestoreDecided() {
         return state.key(StateClient.CLUSTER_ID, true) instanceof ApiAnswer.Ok(Optional<String> id) && id.isPresent();
+    }
+
+    /// Gives a cluster that ran before it got a store its id. Otherwise it would count as new once this server leads.
+    private boolean decidesForRunningCluster() {
+        return isAbsent(state.key(StateClient.NEW_CLUSTER_ID, false))
+                && restoreService.hasOldLeader()
+                && state.create(StateClient.CLUSTER_ID, UUID.randomUUID().toString()) instanceof ApiAnswer.Ok;
     }
 
     /// Whether the leader has announced no restore for [#LONGEST_SILENCE]. A failed read restarts that time. A denied

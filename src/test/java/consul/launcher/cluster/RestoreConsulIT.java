@@ -180,6 +180,21 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    void keepsARunningClusterReadyWhoseNewServersGetAWrongStore() {
+        prepare("");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        LocalAgent old = startServer(1);
+        write(old, "old");
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + directory.resolve("mistyped"));
+        variables.put("BOOTSTRAP_EXPECT", "");
+
+        LocalAgent next = startServer(2);
+
+        LocalCluster.until(next::logTail, next::isReady);
+        assertTrue(has(next, "consul-launcher/cluster"), "nothing tells later servers that the cluster isn't new");
+    }
+
+    @Test
     void restoresOverTheConfigEntriesThatConsulBootstraps() {
         prepare("""
                 "config_entries": {"bootstrap": [{"kind": "service-defaults", "name": "web", "protocol": "http"}]},

@@ -67,6 +67,20 @@ final class SharedStoreConsulIT extends WithSnapshots {
         }
     }
 
+    /// A job saves this production, so its store may still record servers that were replaced since.
+    @Test
+    void takesNoStoreOfAClusterWithAnotherTagAlthoughItsRecordedInstanceIsTerminated() {
+        lose(production, "terminate");
+        LocalAgent staging = startStaging();
+
+        LocalCluster.until(
+                staging::logTail, () -> staging.isReady() || staging.log().contains("another tag or region"));
+        assertFalse(has(staging, "old"));
+
+        restoreByHand(staging);
+        assertSavesNothing(staging);
+    }
+
     @Test
     void leavesTheStoreAloneAfterARestoreByHandThatCanBeUndone() {
         LocalAgent staging = startStaging();
@@ -116,6 +130,7 @@ final class SharedStoreConsulIT extends WithSnapshots {
 
     @Test
     void staysACopyWhenTheClusterThatWentOnBesideItIsLost() {
+        ofStaging.put("TAG_VALUE", "consul");
         LocalAgent staging = startStaging();
         restoreByHand(staging);
         assertSavesNothing(staging);
@@ -130,6 +145,7 @@ final class SharedStoreConsulIT extends WithSnapshots {
 
     @Test
     void takesTheStoreOverAfterARestoreByHandOnceTheOldInstanceIsTerminated() {
+        ofStaging.put("TAG_VALUE", "consul");
         lose(production, "stop");
         LocalAgent successor = startStaging();
         restoreByHand(successor);
@@ -142,6 +158,7 @@ final class SharedStoreConsulIT extends WithSnapshots {
 
     @Test
     void takesTheStoreOverByTheNamedStepIfEc2CannotBeAsked() throws IOException {
+        ofStaging.put("TAG_VALUE", "consul");
         lose(production, "terminate");
         cluster.ec2().command("fault", "api=ec2,code=UnauthorizedOperation,times=-1");
         LocalAgent successor = startStaging();

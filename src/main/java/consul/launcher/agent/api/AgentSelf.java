@@ -76,4 +76,9 @@ public record AgentSelf(
                 meta,
                 raft);
     }
+
+    /// The Availability Zone in the node metadata.
+    public Optional<String> zone() {
+        return Optional.ofNullable(meta.get("availability-zone"));
+    }
 }

@@ -5,6 +5,7 @@ import static consul.launcher.agent.api.ApiRequest.get;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.common.log.UrlMasker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +95,30 @@ public record RestoreService(ConsulClient agent) {
         if (restores instanceof ApiAnswer.Unreachable || restores.isRefusedWith(500)) {
             return Lookup.NOT_YET;
         }
-        return hasEntries(snapshots) || !mayBeJustBootstrapped() ? Lookup.NONE : Lookup.NOT_YET;
+        boolean mayStillCome = hasEntries(snapshots) ? hasLapsed(snapshots) : mayBeJustBootstrapped();
+        return mayStillCome ? Lookup.NOT_YET : Lookup.NONE;
+    }
+
+    /// Whether the service's TTL has run out in a cluster without a snapshot, as after a long stop of the leader.
+    private boolean hasLapsed(ApiAnswer<List<JsonNode>> snapshots) {
+        boolean hasSnapshot = snapshots.toOptional().orElse(List.of()).stream()
+                .map(SnapshotService::overdue)
+                .anyMatch(Instant.EPOCH::isBefore);
+        return !hasSnapshot && hasEntries(read("/v1/catalog/service/" + SERVICE + "?leader"));
+    }
+
+    /// Whether the catalog shows that the leader didn't begin as a new server that may restore. Its cluster is then
+    /// no new one.
+    public boolean hasOldLeader() {
+        String leader = agent.leader()
+                .toOptional()
+                .filter(address -> !address.isEmpty())
+                .map(Member::host)
+                .orElse("");
+        return new TtlService(agent, "consul")
+                .inCatalog().toOptional().orElse(List.of()).stream()
+                        .filter(server -> server.path("Address").asText().equals(leader))
+                        .anyMatch(server -> !mayBeNew(server));
     }
 
     private boolean mayBeJustBootstrapped() {

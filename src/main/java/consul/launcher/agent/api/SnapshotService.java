@@ -101,7 +101,7 @@ public final class SnapshotService {
     }
 
     /// A service that an earlier release registered has no due time.
-    private static Instant overdue(JsonNode entry) {
+    static Instant overdue(JsonNode entry) {
         try {
             return Instant.parse(entry.path("ServiceMeta").path(OVERDUE).asText());
         } catch (DateTimeException e) {

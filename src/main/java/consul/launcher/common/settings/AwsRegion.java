@@ -5,6 +5,7 @@ import consul.launcher.common.variable.Reading;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.common.variable.Variable;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The AWS region by `AWS_REGION`, else `AWS_DEFAULT_REGION`, and what a region's name looks like.
@@ -51,5 +52,11 @@ public final class AwsRegion {
     /// `eu-west-1a`, `us-west-2-lax-1a`, `us-east-1-wl1-bos-wlz-1`.
     public static boolean isZone(String name) {
         return ZONE.matcher(name).matches();
+    }
+
+    /// Empty if the name begins with no region.
+    public static Optional<String> ofZone(String zone) {
+        Matcher region = REGION.matcher(zone);
+        return region.lookingAt() ? Optional.of(region.group()) : Optional.empty();
     }
 }

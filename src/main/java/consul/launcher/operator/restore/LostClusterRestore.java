@@ -151,7 +151,9 @@ public record LostClusterRestore(
         List<String> ownData = cluster.ownData(attempt.scratch());
         RestoreFacts.Content content =
                 new RestoreFacts.Content(id, attempt.newClusterId(), locked, ownData, cluster.wasNeverReady());
-        return new RestoreFacts(clock.instant(), settings.snapshot(), hasTag(), observed, content, stored);
+        AgentReport self = ConsulAnswers.value(observed.own().self(), "who it is");
+        Set<String> scope = StoreOwner.scopeOf(settings, self.agent());
+        return new RestoreFacts(clock.instant(), settings.snapshot(), hasTag(), scope, observed, content, stored);
     }
 
     private ClusterFacts poll(Set<String> namedServers) throws SnapshotException {

@@ -26,10 +26,17 @@ import java.util.stream.Stream;
 ///
 /// @param at by the system's clock, like the times in the store
 /// @param hasTag whether a tag for the servers' instances is configured
+/// @param scope see [StoreOwner#scopeOf]
 /// @param cluster a poll in which the local agent has answered, and in which EC2 was also asked for the instances that
 ///     the store names
 record RestoreFacts(
-        Instant at, SnapshotSettings settings, boolean hasTag, ClusterFacts cluster, Content content, Store store) {
+        Instant at,
+        SnapshotSettings settings,
+        boolean hasTag,
+        Set<String> scope,
+        ClusterFacts cluster,
+        Content content,
+        Store store) {
 
     /// What the new cluster's replicated state holds.
     ///

@@ -47,6 +47,11 @@ public record RestoreObstacle(String what, String nextStep) implements Obstacle 
             "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, wait until its"
                     + " instances are terminated and it has missed two snapshots, or " + RESTORE_LATEST);
 
+    static final RestoreObstacle OTHER_SCOPE = new RestoreObstacle(
+            "the snapshots are those of a cluster with another tag or region, with the servers {}",
+            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if it is to replace that cluster, "
+                    + RESTORE_LATEST);
+
     static final RestoreObstacle CONTESTED = new RestoreObstacle(
             "another new cluster wants to restore the same snapshots: {}",
             "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own");

@@ -194,6 +194,9 @@ final class RestorePolicy {
         if (owner.isEmpty()) {
             return isQuiet ? Optional.empty() : blocked(RestoreObstacle.RUNNING_CLUSTER, List.of("unknown"));
         }
+        if (!owner.get().isWithin(facts.scope())) {
+            return blocked(RestoreObstacle.OTHER_SCOPE, owner.get().marker().servers());
+        }
         List<StoreOwner.Server> servers =
                 facts.serversWithData().stream().map(AliveServers::describe).toList();
         if (owner.get().isLost(servers, facts.cluster().ec2().byId(), isQuiet)) {

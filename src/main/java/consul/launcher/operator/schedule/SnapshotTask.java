@@ -72,9 +72,9 @@ public final class SnapshotTask implements Task {
     }
 
     private Next takeLast(Step step) {
-        SnapshotReport report = runRound(Occasion.TERMINATION).report();
-        publish(report, step);
-        return report.next().isPresent() ? new Next.Done() : new Next.Retry();
+        Outcome outcome = runRound(Occasion.TERMINATION);
+        publish(outcome.report(), step);
+        return outcome.hasFailed() ? new Next.Retry() : new Next.Done();
     }
 
     private Next followSchedule(Step step) {

@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Ties a store to one cluster, by the rules of [StoreOwner]. Whoever changes a store asks here first.
 ///
@@ -53,8 +54,8 @@ public record StoreOwnership(
             succeed(owner.get(), servers, stored);
         }
         String id = ids().readOrCreate(StateClient.CLUSTER_ID);
-        StoreOwner current =
-                StoreOwner.of(id, clock.instant(), servers, settings.snapshot().interval());
+        StoreOwner current = StoreOwner.of(
+                id, clock.instant(), servers, scope(), settings.snapshot().interval());
         if (owner.filter(current::isSameAs).isEmpty()) {
             current.write(store);
         }
@@ -99,14 +100,16 @@ public record StoreOwnership(
         String id = ids().read(StateClient.CLUSTER_ID).orElse("");
         String ownersId = owner.marker().id();
         String heirsId = ownersId + "@" + newestTime(stored);
-        if (!id.equals(ownersId) && !id.equals(heirsId)) {
+        // An owner that got the store by hand has an heir's id, which the earlier snapshots lack.
+        boolean hasOwnersId = id.equals(ownersId) || ownersId.startsWith(id + "@");
+        if (!hasOwnersId && !id.equals(heirsId)) {
             throw refusal(owner, RestoreObstacle.RESTORE_LATEST + "; or " + handOver());
         }
         if (!isGone(owner, servers, stored)) {
-            if (id.equals(ownersId)) {
+            if (hasOwnersId) {
                 ids().write(StateClient.CLUSTER_ID, heirsId);
             }
-            throw refusal(owner, "which EC2 doesn't show, " + handOver());
+            throw refusal(owner, "which can't be proven here, " + handOver());
         }
         ids().write(StateClient.CLUSTER_ID, ownersId);
         log.info("this cluster takes the snapshot store over from the servers " + owner.describeServers());
@@ -114,11 +117,27 @@ public record StoreOwnership(
 
     private boolean isGone(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored)
             throws SnapshotException {
-        List<Member> gossip = ConsulAnswers.value(agent.servers(), "for its members");
-        return owner.wasReplacedBy(servers, gossip) || isLost(owner, servers, stored);
+        boolean isQuiet =
+                SnapshotPolicy.isQuiet(Optional.of(owner), newestTime(stored), settings.snapshot(), clock.instant());
+        return (isQuiet && owner.hasSurvivorIn(servers))
+                || owner.wasReplacedBy(servers, gossipOf(servers))
+                || (owner.isWithin(scope()) && isLost(owner, servers, isQuiet));
     }
 
-    private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored) {
+    /// What this agent and each server that answers know. An agent doesn't know who left before it joined.
+    private List<Member> gossipOf(List<StoreOwner.Server> servers) throws SnapshotException {
+        List<Member> gossip = new ArrayList<>(ConsulAnswers.value(agent.servers(), "for its members"));
+        for (StoreOwner.Server server : servers) {
+            agent.at(Member.host(server.address())).servers().toOptional().ifPresent(gossip::addAll);
+        }
+        return gossip;
+    }
+
+    private Set<String> scope() throws SnapshotException {
+        return StoreOwner.scopeOf(settings, ConsulAnswers.value(agent.self(), "who it is"));
+    }
+
+    private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, boolean isQuiet) {
         List<String> instances = new ArrayList<>(servers.stream()
                 .map(StoreOwner.Server::instance)
                 .filter(InstanceId::isOne)
@@ -128,8 +147,6 @@ public record StoreOwnership(
             return false;
         }
         owner.marker().servers().stream().filter(InstanceId::isOne).forEach(instances::add);
-        boolean isQuiet =
-                SnapshotPolicy.isQuiet(Optional.of(owner), newestTime(stored), settings.snapshot(), clock.instant());
         return owner.isLost(servers, ec2.byIds(instances, Ec2Client.TIMEOUT), isQuiet);
     }
 

@@ -1,11 +1,17 @@
 package consul.launcher.operator.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.Member;
+import consul.launcher.common.settings.AwsRegion;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Answers;
+import java.net.URLEncoder;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,15 +29,21 @@ import java.util.stream.Collectors;
 /// servers, or [is lost](#isLost). The cluster's id proves none of these, since it travels with each snapshot.
 ///
 /// The first line is the [ClusterMarker]. The second has the same form, with raft ids as servers. The lines
-/// `addresses=…` and `interval=…` follow. A file may lack all but the first.
+/// `addresses=…`, `scope=…` and `interval=…` follow. A file may lack all but the first.
 ///
 /// @param raftIds of the cluster's servers. They distinguish the cluster from a later one on the same instances
 /// @param addresses the servers' raft addresses. They distinguish it from another that runs beside it there
+/// @param scope see [#scopeOf]
 /// @param interval the cluster's `CONSUL_SNAPSHOT_INTERVAL`
 public record StoreOwner(
-        ClusterMarker marker, Set<String> raftIds, Set<String> addresses, Optional<Duration> interval) {
+        ClusterMarker marker,
+        Set<String> raftIds,
+        Set<String> addresses,
+        Set<String> scope,
+        Optional<Duration> interval) {
 
     private static final String ADDRESSES = "addresses=";
+    private static final String SCOPE = "scope=";
     private static final String INTERVAL = "interval=";
 
     /// A server of this cluster that is alive.
@@ -41,12 +53,25 @@ public record StoreOwner(
     /// @param emptySince when its raft directory was empty, if the server reports that
     public record Server(String raftId, String instance, String address, Optional<Instant> emptySince) {}
 
-    public static StoreOwner of(String id, Instant at, List<Server> servers, Duration interval) {
+    public static StoreOwner of(String id, Instant at, List<Server> servers, Set<String> scope, Duration interval) {
         return new StoreOwner(
                 new ClusterMarker(id, at, all(servers, Server::instance)),
                 all(servers, Server::raftId),
                 all(servers, Server::address),
+                scope,
                 Optional.of(interval));
+    }
+
+    /// A cluster's tag and region, as far as they are known, each as one word.
+    ///
+    /// @param agent any of the cluster's
+    public static Set<String> scopeOf(Settings settings, AgentSelf agent) {
+        Set<String> scope = new HashSet<>();
+        settings.agent()
+                .tag()
+                .ifPresent(tag -> scope.add("tag:" + URLEncoder.encode(tag.key() + "=" + tag.value(), UTF_8)));
+        agent.zone().flatMap(AwsRegion::ofZone).ifPresent(region -> scope.add("region:" + region));
+        return scope;
     }
 
     public static Optional<StoreOwner> read(SnapshotStore store) throws SnapshotException {
@@ -64,11 +89,15 @@ public record StoreOwner(
             return Optional.empty();
         }
         Set<String> raftIds = lines.size() > 1 ? lines.get(1).servers() : Set.of();
-        Set<String> addresses = valueOf(ADDRESSES, text)
+        Optional<Duration> interval = valueOf(INTERVAL, text).map(Duration::parse);
+        return Optional.of(
+                new StoreOwner(lines.getFirst(), raftIds, wordsOf(ADDRESSES, text), wordsOf(SCOPE, text), interval));
+    }
+
+    private static Set<String> wordsOf(String key, String text) {
+        return valueOf(key, text)
                 .map(list -> Set.copyOf(List.of(list.split(","))))
                 .orElse(Set.of());
-        Optional<Duration> interval = valueOf(INTERVAL, text).map(Duration::parse);
-        return Optional.of(new StoreOwner(lines.getFirst(), raftIds, addresses, interval));
     }
 
     private static Optional<String> valueOf(String key, String text) {
@@ -81,18 +110,21 @@ public record StoreOwner(
     public void write(SnapshotStore store) throws SnapshotException {
         ClusterMarker secondLine = new ClusterMarker(marker.id(), marker.at(), raftIds);
         var text = new StringBuilder(ClusterMarker.text(List.of(marker, secondLine)));
-        if (!addresses.isEmpty()) {
-            text.append(ADDRESSES + String.join(",", new TreeSet<>(addresses)) + "\n");
-        }
+        text.append(line(ADDRESSES, addresses)).append(line(SCOPE, scope));
         interval.ifPresent(time -> text.append(INTERVAL + time + "\n"));
         store.writeText(ClusterMarker.OWNER, text.toString());
     }
 
-    /// Whether both have the same servers and interval.
+    private static String line(String key, Set<String> words) {
+        return words.isEmpty() ? "" : key + String.join(",", new TreeSet<>(words)) + "\n";
+    }
+
+    /// Whether both have the same servers, scope and interval.
     public boolean isSameAs(StoreOwner other) {
         return raftIds.equals(other.raftIds)
                 && marker.servers().equals(other.marker.servers())
                 && addresses.equals(other.addresses)
+                && scope.equals(other.scope)
                 && interval.equals(other.interval);
     }
 
@@ -105,11 +137,19 @@ public record StoreOwner(
     /// are then no quorum. Half is what remains when as many servers have joined as then leave.
     public boolean continuesIn(List<Server> servers) {
         int named = raftIds.isEmpty() ? marker.servers().size() : raftIds.size();
-        long remaining = servers.stream()
+        return hasSurvivorIn(servers) && 2 * survivorsIn(servers) >= named;
+    }
+
+    /// As [#continuesIn], for any one server, as after a recovery by hand.
+    public boolean hasSurvivorIn(List<Server> servers) {
+        return survivorsIn(servers) > 0;
+    }
+
+    private long survivorsIn(List<Server> servers) {
+        return servers.stream()
                 .filter(this::names)
                 .filter(this::hasKeptItsState)
                 .count();
-        return remaining > 0 && 2 * remaining >= named;
     }
 
     /// A node name doesn't count, since other clusters may use the same. Nor does a raft id on another instance, since
@@ -142,11 +182,19 @@ public record StoreOwner(
         return statuses.equals(Set.of(Member.Status.LEFT));
     }
 
+    /// Whether a cluster with this scope may be the owner's successor. Any other can't judge its loss: the owner may
+    /// have replaced the recorded servers, or run in a region that this cluster's EC2 doesn't show.
+    public boolean isWithin(Set<String> otherScope) {
+        return otherScope.containsAll(scope);
+    }
+
     /// Whether the owner is lost: each of its servers' instances is terminated, or one of these servers has taken
     /// the old server's place there.
     ///
-    /// EC2 forgets a terminated instance after about an hour, but doesn't know those of another account or region
+    /// EC2 forgets a terminated instance after about an hour, but doesn't know those of another account
     /// either. So if it knows none of them, the store must be quiet too.
+    ///
+    /// Ask [#isWithin] first.
     ///
     /// @param ec2 the answer about the instances of the owner and of these servers
     /// @param isQuiet whether the owner has missed two snapshots

@@ -140,7 +140,7 @@ public record ServerTable(List<Row> rows, int expected) {
     }
 
     private static Optional<String> zone(AgentReport report) {
-        return Optional.ofNullable(report.agent().meta().get("availability-zone"));
+        return report.agent().zone();
     }
 
     private static long lag(AgentReport report, long longest) {

@@ -43,6 +43,19 @@ final class RestoreServiceTest {
         assertEquals(looksAgain ? RestoreService.Lookup.REGISTERED : RestoreService.Lookup.NONE, lookup);
     }
 
+    /// As after a long stop of the leader, whose launcher renews the notice at its next poll.
+    @ParameterizedTest
+    @CsvSource({"1970-01-01T00:00:00Z, REGISTERED", "2026-12-17T12:00:00Z, NONE"})
+    void looksAgainAtALapsedNoticeUnlessTheClusterHasTakenASnapshot(String overdue, RestoreService.Lookup expected) {
+        agent.keys.put(
+                "/v1/catalog/service/consul-snapshot", "[{\"ServiceMeta\": {\"overdue\": \"" + overdue + "\"}}]");
+        agent.keys.put("/v1/catalog/service/consul-restore", "[{}]");
+        agent.keys.put(NOTICES, "[{}]");
+        agent.next.put(NOTICES + "?passing&leader", MockServers.reply(200, "[]"));
+
+        assertEquals(expected, new RestoreService(agent.open()).find(Duration.ZERO));
+    }
+
     @Test
     void waitsForTheDefaultTokenOnlyAsLongAsItIsToldTo() {
         agent.keys.put(NOTICES, "[{}]");

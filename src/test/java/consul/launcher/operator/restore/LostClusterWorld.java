@@ -87,6 +87,7 @@ public final class LostClusterWorld {
     Optional<AwsFailure> failure = Optional.empty();
     boolean seesTagged = true;
     boolean hasTag = true;
+    Set<String> scope = Set.of("tag:main", "region:eu-west-1");
     final List<Member> gossip = new ArrayList<>();
 
     /// The node name of the server on an instance.
@@ -194,11 +195,12 @@ public final class LostClusterWorld {
     /// As the first server's launcher sees it.
     RestoreFacts observed() {
         ClusterMarker marker = new ClusterMarker("lost", NOW, Set.of("i-dead0001", "i-dead0002"));
-        StoreOwner owner = new StoreOwner(marker, Set.of(), Set.of(), Optional.empty());
+        StoreOwner owner = new StoreOwner(marker, Set.of(), Set.of(), Set.of("tag:main"), Optional.empty());
         return new RestoreFacts(
                 at,
                 new SnapshotSettings(Optional.empty(), interval, 30, mode, overwrite),
                 hasTag,
+                scope,
                 clusterFacts(),
                 new RestoreFacts.Content(clusterId, NEW_CLUSTER_ID, locked, ownData, neverReady),
                 new RestoreFacts.Store(snapshots, damaged, Optional.of(owner), claims));

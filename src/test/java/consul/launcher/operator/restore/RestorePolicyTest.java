@@ -191,6 +191,11 @@ final class RestorePolicyTest {
                             world.others.put("i-dead0001", State.RUNNING);
                             world.interval = Duration.ofMinutes(1);
                         }),
+                doubt(
+                        "it has another tag",
+                        Guard.LOST,
+                        RestoreObstacle.OTHER_SCOPE,
+                        world -> world.scope = Set.of("tag:staging")),
                 doubt("another new cluster has a claim", Guard.UNCONTESTED, RestoreObstacle.CONTESTED, world -> {
                     world.others.put("i-00000007", State.RUNNING);
                     world.claims.add(new ClusterMarker("other", world.at, Set.of("i-00000007")));

@@ -172,6 +172,35 @@ final class SnapshotRoundConsulIT {
         assertEquals(id, ask("GET", "/v1/kv/consul-launcher/cluster?raw", ""));
     }
 
+    /// The marker names two more servers, of which EC2 can't be asked.
+    @Test
+    void goesOnAsTheOnlySurvivorOnceTheStoreIsQuiet() throws IOException {
+        start("1s");
+        round();
+        addToMarker(" other-1 other-2", "");
+
+        awaitSnapshotAfter(snapshots().getFirst());
+    }
+
+    @Test
+    void takesTheStoreOfAnOwnerThatGotItByHandWithAnEarlierSnapshotsId() throws IOException {
+        start("1s");
+        round();
+        addToMarker(" other-1 other-2", "@2026-12-17T12:00:00Z");
+
+        awaitSnapshotAfter(snapshots().getFirst());
+    }
+
+    private void addToMarker(String servers, String toId) throws IOException {
+        Path marker = store().resolve(ClusterMarker.OWNER);
+        List<String> lines = Files.readAllLines(marker).subList(0, 2);
+        Files.write(
+                marker,
+                lines.stream()
+                        .map(line -> line.replaceFirst(" ", toId + " ") + servers)
+                        .toList());
+    }
+
     @Test
     void goesOnAfterAnImportAndKeepsTheEarlierSnapshots() throws IOException {
         start("1s");

@@ -38,7 +38,7 @@ final class SnapshotPolicyTest {
     @CsvSource({"PT1H, PT119M, false", "PT1H, PT2H, true", ", PT1M, false", ", PT2M, true"})
     void judgesAStoresQuietByItsOwnersInterval(@Nullable Duration interval, Duration age, boolean isQuiet) {
         var owner = new StoreOwner(
-                new ClusterMarker("owner", NOW, Set.of()), Set.of(), Set.of(), Optional.ofNullable(interval));
+                new ClusterMarker("owner", NOW, Set.of()), Set.of(), Set.of(), Set.of(), Optional.ofNullable(interval));
         var own = new SnapshotSettings(Optional.empty(), Duration.ofMinutes(1), 30, RecoveryMode.AUTO, false);
 
         assertEquals(isQuiet, SnapshotPolicy.isQuiet(Optional.of(owner), NOW.minus(age), own, NOW));

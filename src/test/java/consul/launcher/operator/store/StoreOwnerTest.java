@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.store.StoreOwner.Server;
+import consul.launcher.testkit.AgentReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,12 +137,39 @@ final class StoreOwnerTest {
         assertEquals(2, ClusterMarker.read(store.readText(ClusterMarker.OWNER)).size());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'a b,c', eu-west-1b, true",
+        "'a b,c', eu-west-1-ham-1a, true",
+        "'a b,c', eu-west-2a, false",
+        "a, eu-west-1a, false"
+    })
+    void hasASuccessorOnlyWithItsTagAndInItsRegion(String tag, String zone, boolean maySucceed) {
+        assertEquals(maySucceed, owner(servers("1")).isWithin(scope(tag, zone)));
+        assertTrue(withoutRaftIds("i-00000001").isWithin(scope(tag, zone)), "a marker without a scope");
+    }
+
+    private static Set<String> scope(String tag, String zone) {
+        Settings settings = Settings.read(new Environment(Map.of("TAG_KEY", "Role", "TAG_VALUE", tag)));
+        AgentReport agent = AgentReports.of(
+                "i-00000001",
+                "raft-1",
+                "",
+                AgentReport.NO_RAFT_DATA,
+                "",
+                "server",
+                "dc1",
+                Map.of("availability-zone", zone));
+        return StoreOwner.scopeOf(settings, agent.agent());
+    }
+
     private static StoreOwner owner(List<Server> servers) {
-        return StoreOwner.of("owner", NOW, servers, Duration.ofHours(1));
+        return StoreOwner.of("owner", NOW, servers, scope("a b,c", "eu-west-1a"), Duration.ofHours(1));
     }
 
     private static StoreOwner withoutRaftIds(String server) {
-        return new StoreOwner(new ClusterMarker("owner", NOW, Set.of(server)), Set.of(), Set.of(), Optional.empty());
+        return new StoreOwner(
+                new ClusterMarker("owner", NOW, Set.of(server)), Set.of(), Set.of(), Set.of(), Optional.empty());
     }
 
     private static List<Server> servers(String numbers) {
