@@ -67,9 +67,11 @@ final class SharedStoreConsulIT extends WithSnapshots {
         }
     }
 
-    /// A job saves this production, so its store may still record servers that were replaced since.
+    /// A job saves this production, so its store may still record servers that were replaced since. The job has no tag.
     @Test
     void takesNoStoreOfAClusterWithAnotherTagAlthoughItsRecordedInstanceIsTerminated() {
+        cluster.command(production, "snapshot", "save").without("TAG_").run().exits(0);
+        checksums = checksums();
         lose(production, "terminate");
         LocalAgent staging = startStaging();
 

@@ -54,8 +54,13 @@ public record StoreOwnership(
             succeed(owner.get(), servers, stored);
         }
         String id = ids().readOrCreate(StateClient.CLUSTER_ID);
+        // A job that saves may lack the tag, which then stays recorded.
+        Set<String> known = scope();
+        Set<String> scope = owner.map(StoreOwner::scope)
+                .filter(recorded -> recorded.containsAll(known))
+                .orElse(known);
         StoreOwner current = StoreOwner.of(
-                id, clock.instant(), servers, scope(), settings.snapshot().interval());
+                id, clock.instant(), servers, scope, settings.snapshot().interval());
         if (owner.filter(current::isSameAs).isEmpty()) {
             current.write(store);
         }

@@ -21,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import okio.Buffer;
@@ -50,7 +51,7 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
                 }
             }
         } catch (DirectoryIteratorException e) {
-            throw failure("list", directory, e.getCause());
+            throw failure("list", directory, Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw failure("list", directory, e);
         }
