@@ -39,6 +39,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,6 +181,21 @@ final class SnapshotRoundConsulIT {
         addToMarker(" other-1 other-2", "");
 
         awaitSnapshotAfter(snapshots().getFirst());
+    }
+
+    @Test
+    void leavesAQuietStoreAloneAsTheFormerServerOfAClusterWithAnotherTag() throws IOException {
+        start("1s");
+        round();
+        addToMarker(" other-1 other-2", "");
+        Files.writeString(store().resolve(ClusterMarker.OWNER), "scope=tag:Role%3Dother\n", StandardOpenOption.APPEND);
+        var before = snapshots();
+        Instant quiet = Instant.now().plusSeconds(2);
+        Eventually.until(() -> "two intervals", () -> Instant.now().isAfter(quiet));
+
+        round();
+
+        assertEquals(before, snapshots());
     }
 
     @Test
