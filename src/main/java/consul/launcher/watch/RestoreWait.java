@@ -33,6 +33,9 @@ final class RestoreWait {
 
     private boolean over;
 
+    /// Consul keeps the service of an earlier start, which may have waited under other settings.
+    private boolean mayHaveEarlierService;
+
     /// Since when every poll has found a leader, but no announcement of a restore.
     private @Nullable Instant silentSince;
 
@@ -46,6 +49,7 @@ final class RestoreWait {
         this.clock = clock;
         this.log = log.withoutRepetitions();
         this.over = !awaitsRestore;
+        this.mayHaveEarlierService = over && mark.exists();
     }
 
     boolean isOver() {
@@ -54,6 +58,10 @@ final class RestoreWait {
 
     /// Call at each poll that finds a leader.
     void poll() {
+        if (mayHaveEarlierService) {
+            mayHaveEarlierService = false;
+            var _ = restoreService.deregister();
+        }
         if (over) {
             return;
         }

@@ -180,6 +180,21 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    void withdrawsItsNoticeOfARestoreAfterAStartWithoutAStore() throws IOException {
+        prepare("");
+        Files.delete(store());
+        LocalAgent waiting = startServer(1);
+        awaitCheck(waiting, "critical", "mount it into the container");
+        waiting.stop();
+        variables.remove("CONSUL_SNAPSHOT_URL");
+
+        LocalAgent server = startServer(1);
+
+        LocalCluster.until(server::logTail, server::isReady);
+        assertFalse(server.get("/v1/agent/services").orElseThrow().contains("consul-restore"));
+    }
+
+    @Test
     void keepsARunningClusterReadyWhoseNewServersGetAWrongStore() {
         prepare("");
         variables.remove("CONSUL_SNAPSHOT_URL");

@@ -29,9 +29,11 @@ public record NewServerMark(Path data) {
 
     /// Whether the server's cluster is new, and may still be restored automatically.
     public boolean awaitsRestore(SnapshotSettings settings) {
-        if (settings.location().isEmpty() || settings.restore() != RecoveryMode.AUTO) {
-            return false;
-        }
+        return settings.location().isPresent() && settings.restore() == RecoveryMode.AUTO && exists();
+    }
+
+    /// False if the file can't be read.
+    public boolean exists() {
         try {
             return read().isPresent();
         } catch (IOException e) {
