@@ -124,9 +124,12 @@ public record StoreOwnership(
             throws SnapshotException {
         boolean isQuiet =
                 SnapshotPolicy.isQuiet(Optional.of(owner), newestTime(stored), settings.snapshot(), clock.instant());
-        boolean isRecovered = isQuiet && owner.hasSurvivorIn(servers);
-        return owner.wasReplacedBy(servers, gossipOf(servers))
-                || (owner.isWithin(scope()) && (isRecovered || isLost(owner, servers, isQuiet)));
+        Set<String> scope = scope();
+        boolean isRecovered =
+                isQuiet && owner.hasSurvivorIn(servers) && owner.scope().equals(scope);
+        return isRecovered
+                || owner.wasReplacedBy(servers, gossipOf(servers))
+                || (owner.isWithin(scope) && isLost(owner, servers, isQuiet));
     }
 
     /// What this agent and each server that answers know. An agent doesn't know who left before it joined.
