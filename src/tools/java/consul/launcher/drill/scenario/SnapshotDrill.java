@@ -178,6 +178,8 @@ public final class SnapshotDrill implements AutoCloseable {
         stage.until("a snapshot", () -> !snapshots().isEmpty());
         List<List<LocalAgent>> rivals =
                 List.of(stage.instances().startOthers(), stage.instances().startOthers());
+        rivals.forEach(rival -> stage.await().anyLog(rival, "those of a cluster with another tag or region"));
+        forgetOwnersScope();
         rivals.forEach(rival -> stage.await().anyLog(rival, "another cluster may still add to these snapshots"));
         terminateAll();
         List<LocalAgent> one = rivals.getFirst();
@@ -190,6 +192,12 @@ public final class SnapshotDrill implements AutoCloseable {
                         .flatMap(List::stream)
                         .noneMatch(LocalAgent::isReady),
                 "a cluster without the data isn't ready");
+    }
+
+    /// As in a store that records no tag. Only the owner's instances and the claims then hold a rival back.
+    private void forgetOwnersScope() {
+        Path owner = store.resolve("cluster");
+        io(() -> Files.writeString(owner, Files.readString(owner).replaceAll("(?m)^scope=.*\n", "")));
     }
 
     /// Whether a cluster has restored, or is blocked by its rival.
