@@ -54,13 +54,14 @@ public final class SnapshotDrill implements AutoCloseable {
         if (scenario == Scenario.RESTORE_ADVISED) {
             stage.cluster().share("s3/buckets/" + BUCKET + "/consul");
             stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
-            stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "advise");
         } else {
             startStore();
             s3.orElseThrow().environment().forEach(stage.starter()::set);
             stage.starter().set("CONSUL_SNAPSHOT_URL", "s3://" + BUCKET + "/consul");
         }
         stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        // Also the default, so that both revisions of a mixed cluster have the same.
+        stage.starter().set("CONSUL_SNAPSHOT_RESTORE", scenario == Scenario.RESTORE_ADVISED ? "advise" : "auto");
         if (scenario == Scenario.RESTORED_WITH_ACLS) {
             stage.starter()
                     .configure("\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\": {"
