@@ -22,8 +22,6 @@
         <!-- source and target, not release: sun.misc.Signal is outside of what "release" lets through. -->
         <maven.compiler.source>25</maven.compiler.source>
         <maven.compiler.target>25</maven.compiler.target>
-        <!-- A range: the toolchain selection doesn't understand a bare "25". -->
-        <jdk.toolchain>[25,26)</jdk.toolchain>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- The same sources give the same jar. -->
@@ -250,11 +248,10 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
-                                <!-- Maven's own Java; the toolchain compiles and tests. -->
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,26)</version>
                                 </requireJavaVersion>
                                 <requirePluginVersions>
                                     <banLatest>true</banLatest>
@@ -264,21 +261,6 @@
                                 <dependencyConvergence/>
                                 <banDuplicatePomDependencyVersions/>
                             </rules>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-toolchains-plugin</artifactId>
-                <version>3.3.0</version>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>select-jdk-toolchain</goal>
-                        </goals>
-                        <configuration>
-                            <version>${jdk.toolchain}</version>
                         </configuration>
                     </execution>
                 </executions>
@@ -314,6 +296,8 @@
                 <version>3.16.0</version>
                 <configuration>
                     <fork>true</fork>
+                    <!-- Without JAVA_HOME, the plugin would take any javac on PATH. -->
+                    <executable>${java.home}/bin/javac</executable>
                     <parameters>true</parameters>
                     <showWarnings>true</showWarnings>
                     <compilerArgs>
@@ -356,12 +340,8 @@
                     <!-- The manifest has no class path: the starter gives the launcher and the operator their own. -->
                     <archive>
                         <addMavenDescriptor>false</addMavenDescriptor>
-                        <!-- With a toolchain, the plugin adds the version of Maven's own Java. Only a file overrides that. -->
-                        <manifestFile>.mvn/MANIFEST.MF</manifestFile>
                         <manifest>
                             <mainClass>consul.launcher.cli.JarMain</mainClass>
-                            <!-- They name the Java that Maven runs on. -->
-                            <addDefaultEntries>false</addDefaultEntries>
                             <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                         </manifest>
                     </archive>
@@ -633,10 +613,35 @@
                     </pluginExtensions>
                 </configuration>
             </plugin>
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>3.11.0</version>
+                <configuration>
+                    <java>
+                        <includes>
+                            <include>src/*/java/**/*.java</include>
+                        </includes>
+                        <palantirJavaFormat>
+                            <version>${palantir-java-format.version}</version>
+                        </palantirJavaFormat>
+                        <removeUnusedImports/>
+                    </java>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>check</id>
+                        <phase>verify</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
         <pluginManagement>
             <plugins>
-                <!-- Maven 3.8 binds very old versions of these by itself. -->
+                <!-- The enforcer wants a version for each plugin that Maven binds by itself. -->
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-clean-plugin</artifactId>
@@ -658,7 +663,7 @@
                     <version>3.21.0</version>
                 </plugin>
                 <plugin>
-                    <!-- For bin/mutations, which names the classes, their tests, the JVM and the reports' directory. -->
+                    <!-- For bin/mutations, which names the classes, their tests and the reports' directory. -->
                     <groupId>org.pitest</groupId>
                     <artifactId>pitest-maven</artifactId>
                     <version>1.30.2</version>
@@ -857,42 +862,6 @@
                                 </platforms>
                             </from>
                         </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- The formatter runs inside Maven's own JVM and needs 25. -->
-            <id>format</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.diffplug.spotless</groupId>
-                        <artifactId>spotless-maven-plugin</artifactId>
-                        <version>3.11.0</version>
-                        <configuration>
-                            <java>
-                                <includes>
-                                    <include>src/*/java/**/*.java</include>
-                                </includes>
-                                <palantirJavaFormat>
-                                    <version>${palantir-java-format.version}</version>
-                                </palantirJavaFormat>
-                                <removeUnusedImports/>
-                            </java>
-                        </configuration>
-                        <executions>
-                            <execution>
-                                <id>check</id>
-                                <phase>verify</phase>
-                                <goals>
-                                    <goal>check</goal>
-                                </goals>
-                            </execution>
-                        </executions>
                     </plugin>
                 </plugins>
             </build>

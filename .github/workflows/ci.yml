@@ -83,8 +83,8 @@ jobs:
           java-version: "25"
       - name: Build the files of the release
         run: |
+          # bin/lib/fetch/maven needs the package lists.
           sudo apt-get -qq update
-          sudo apt-get -qq install -y --no-install-recommends maven
           bin/release
       - name: Push the image
         id: push

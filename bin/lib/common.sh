@@ -74,20 +74,11 @@ find_jdk25() {
     return 1
 }
 
-# Sets up Maven's environment. Maven runs on whatever JAVA_HOME says, if that is 17 or newer; otherwise on
-# JDK 25, since the formatter's check runs inside Maven and needs it.
+# Sets JAVA_HOME and PATH to the JDK and the Maven that pom.xml requires.
 prepare_maven() {
-    local jdk mvn
-    jdk=$(bin/lib/fetch/jdk) || exit
+    local mvn
+    JAVA_HOME=$(bin/lib/fetch/jdk) || exit
+    export JAVA_HOME
     mvn=$(bin/lib/fetch/maven) || exit
     [[ $mvn -ef $(type -P mvn) ]] || PATH=${mvn%/*}:$PATH
-    # By this variable Maven finds a JDK outside the usual places.
-    export JAVA25_HOME=$jdk
-    if [[ -z ${JAVA_HOME:-} ]] || grep -qsE '^JAVA_VERSION="(1|9|1[0-6])[."]' "$JAVA_HOME/release"; then
-        export JAVA_HOME=$jdk
-    fi
-    # Maven's own libraries make newer JVMs warn.
-    if is_jdk25 "$JAVA_HOME"; then
-        export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
-    fi
 }

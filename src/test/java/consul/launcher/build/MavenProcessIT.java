@@ -1,13 +1,10 @@
 package consul.launcher.build;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.testkit.Command;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,25 +26,6 @@ final class MavenProcessIT {
     @BeforeEach
     void copyThePom() {
         Command.of("cp", "-r", "pom.xml", ".mvn", project).run().exits(0);
-    }
-
-    /// On another JDK than 25, Maven uses a toolchain. The mode `Never` has it do so on 25 too.
-    @Test
-    void writesTheSameManifestWithAToolchain() throws IOException {
-        assertEquals(manifest("IfMatch"), manifest("Never"));
-    }
-
-    private String manifest(String mode) throws IOException {
-        run(Command.of(
-                "mvn",
-                "-B",
-                "-Dtoolchain.jdk.mode=" + mode,
-                "-Dlauncher.directory=" + project.resolve(mode),
-                "validate",
-                "jar:jar"));
-        try (FileSystem jar = FileSystems.newFileSystem(project.resolve(mode, "consul-launcher.jar"))) {
-            return Files.readString(jar.getPath("META-INF/MANIFEST.MF"));
-        }
     }
 
     @Test

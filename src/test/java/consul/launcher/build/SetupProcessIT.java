@@ -55,10 +55,10 @@ final class SetupProcessIT {
             tar -czf $file jdk-25.0.5+8
             sha256sum $file >$file.sha256.txt
 
-            release org/apache/maven/apache-maven/3.9.16
-            program apache-maven-3.9.16/bin/mvn
-            file=apache-maven-3.9.16-bin.tar.gz
-            tar -czf $file apache-maven-3.9.16
+            release org/apache/maven/apache-maven/3.10.3
+            program apache-maven-3.10.3/bin/mvn
+            file=apache-maven-3.10.3-bin.tar.gz
+            tar -czf $file apache-maven-3.10.3
             sha512sum $file | head -c 128 >$file.sha512
 
             release prometheus/prometheus/releases/download/v2.24.1
@@ -274,11 +274,21 @@ final class SetupProcessIT {
 
     @Test
     void passesOverAMavenThatIsTooOld() {
-        script("path/mvn", "echo 'Apache Maven 3.6.3'");
+        script("path/mvn", "echo 'Apache Maven 3.9.16'");
 
         String maven = command("lib/fetch/maven").run().exits(0).stdout();
 
         assertEquals(copy + "/.local/maven/bin/mvn\n", maven);
+    }
+
+    @Test
+    void replacesAFetchedMavenThatIsTooOld() throws IOException {
+        Files.createDirectories(copy.resolve(".local/maven/bin"));
+        script(".local/maven/bin/mvn", "echo 'Apache Maven 3.9.16'");
+
+        String said = command("lib/fetch/maven").run().exits(0).stderr();
+
+        assertTrue(said.contains("fetching Maven 3.10"), said);
     }
 
     @Test
