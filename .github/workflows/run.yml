@@ -28,9 +28,9 @@ jobs:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 350
-    # A bare machine: the scripts install what they need, a Docker engine included.
+    # A bare Debian with Python: the scripts install what they need, a Docker engine included.
     container:
-      image: debian:bookworm
+      image: python:3.15-slim-bookworm
       # That engine can limit memory only in the host's cgroups. The init reaps the orphans of tests.
       options: --privileged --cgroupns host --init --volume /var/lib/docker
     steps:
