@@ -42,19 +42,19 @@
         <!-- Run time -->
         <okhttp.version>5.5.1</okhttp.version>
         <aws-sdk.version>2.59.7</aws-sdk.version>
-        <jackson.version>2.23.0</jackson.version>
+        <jackson.version>2.23.1</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
         <picocli.version>4.7.7</picocli.version>
         <jspecify.version>1.0.1</jspecify.version>
 
         <!-- Tests -->
         <junit.version>6.1.3</junit.version>
-        <archunit.version>1.5.0</archunit.version>
-        <bouncycastle.version>1.85</bouncycastle.version>
+        <archunit.version>1.5.1</archunit.version>
+        <bouncycastle.version>1.87</bouncycastle.version>
         <testcontainers.version>2.0.5</testcontainers.version>
-        <jetbrains-annotations.version>26.0.2</jetbrains-annotations.version>
+        <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
 
-        <surefire.version>3.6.1</surefire.version>
+        <surefire.version>3.7.0</surefire.version>
         <!-- The tags of the tests that are left out; see bin/test. -->
         <excludedGroups>slow,nightly</excludedGroups>
         <!-- Classes side by side. With more, the clusters of real Consul lose their leaders on two cores. -->
@@ -238,7 +238,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.7.0</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>enforce</id>
@@ -269,7 +269,7 @@
                 <!-- The tools for developers (demo, drill, benchmark, EC2 mock): compiled with the tests, not shipped. -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
-                <version>3.6.2</version>
+                <version>3.9.1</version>
                 <executions>
                     <execution>
                         <id>tools</id>
@@ -526,7 +526,7 @@
             <plugin>
                 <groupId>com.google.cloud.tools</groupId>
                 <artifactId>jib-maven-plugin</artifactId>
-                <version>3.5.2</version>
+                <version>3.5.4</version>
                 <dependencies>
                     <dependency>
                         <groupId>com.google.cloud.tools</groupId>
@@ -616,7 +616,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <java>
                         <includes>
@@ -650,17 +650,17 @@
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <!-- For bin/mutations, which names the classes, their tests and the reports' directory. -->
