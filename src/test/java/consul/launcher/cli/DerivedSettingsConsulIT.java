@@ -14,6 +14,7 @@ import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
+import consul.launcher.testkit.Generated;
 import consul.launcher.testkit.Running;
 import consul.launcher.testkit.ServerCertificate;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -204,11 +206,16 @@ final class DerivedSettingsConsulIT {
         return PlannedConsul.plan(line, home, words);
     }
 
+    @AfterEach
+    void removeSecrets() {
+        new Generated(home.resolve("data")).remove();
+    }
+
     /// The derived flags, and the list of generated keys.
     private static List<String> outcome(LaunchPlan plan) {
         Stream<String> flags = plan.agentArguments().stream().filter(word -> !word.startsWith("-hcl={"));
         Stream<String> generated = plan.invocation().steps().stream()
-                .filter(step -> step.path().endsWith("launcher-secrets.json"))
+                .filter(step -> step.path().endsWith("secrets.json"))
                 .map(SetupStep::description);
         return Stream.concat(flags, generated).toList();
     }
@@ -227,11 +234,11 @@ final class DerivedSettingsConsulIT {
 
     /// The token that needs no leader; empty without ACLs.
     private String recoveryToken() throws IOException {
-        Path file = home.resolve("launcher-secrets.json");
-        if (!Files.exists(file)) {
+        var generated = new Generated(home.resolve("data"));
+        if (generated.directories().isEmpty()) {
             return "";
         }
-        JsonNode tokens = JSON.readTree(file.toFile()).at("/acl/tokens");
+        JsonNode tokens = JSON.readTree(generated.file("secrets.json").toFile()).at("/acl/tokens");
         return tokens.path("agent_recovery").asText(tokens.path("agent_master").asText());
     }
 

@@ -35,7 +35,7 @@ final class PlannedConsul {
 
     static Running start(LaunchPlan plan) throws IOException {
         for (SetupStep step : plan.invocation().steps()) {
-            step.change().make(CommandRunner.real(), _ -> {});
+            step.change().make(CommandRunner.real());
         }
         return Command.of(
                         List.of("bin/lib/apart", "sh", "-c", "ip address add 10.0.0.9 dev lo && exec \"$@\"", "sh"),

@@ -14,6 +14,7 @@ import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.testkit.ClusterSecrets;
+import consul.launcher.testkit.Generated;
 import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
@@ -26,8 +27,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +54,11 @@ final class SecureSettingsTest {
     void secure() {
         variables.putAll(ClusterSecrets.tokens());
         variables.putAll(ServerCertificate.valid().variables());
+    }
+
+    @AfterEach
+    void removeSecrets() {
+        generated().remove();
     }
 
     @ParameterizedTest
@@ -218,18 +226,18 @@ final class SecureSettingsTest {
                 config.at("/acl/tokens/default").asText());
         assertTrue(config.at("/auto_encrypt/tls").booleanValue());
         assertFalse(config.toString().contains(variables.get(MANAGEMENT)));
-        assertEquals(List.of(home.resolve("launcher-tls/ca.pem")), Unchecked.list(home.resolve("launcher-tls")));
+        assertEquals(
+                Set.of(generated().file("ca.pem"), generated().file("secrets.json")),
+                Set.copyOf(Unchecked.list(generated().file(""))));
     }
 
     @Test
-    void passesTokensUnchangedAndRemovesCertificatesWithoutTheSecureVariables() throws IOException {
-        written("2.0.0");
+    void passesTokensUnchangedWithoutTheSecureVariables() throws IOException {
         variables.keySet().removeIf(name -> name.equals(MANAGEMENT) || name.startsWith("CONSUL_TLS"));
         variables.put(AGENT, "any text");
         String expected =
                 "{\"acl\":{\"tokens\":{\"agent\":\"any text\",\"default\":\"" + variables.get(DEFAULT) + "\"}}}";
         assertEquals(expected, written("2.0.0").toString());
-        assertEquals(List.of(), Unchecked.list(home.resolve("launcher-tls")));
     }
 
     @Test
@@ -328,8 +336,7 @@ final class SecureSettingsTest {
 
         written("2.0.0");
 
-        assertEquals(
-                current, Files.readString(home.resolve("launcher-tls/ca.pem")).strip());
+        assertEquals(current, Files.readString(generated().file("ca.pem")).strip());
         assertEquals(1, Pem.certificates(retired + current, "a file").size());
     }
 
@@ -408,8 +415,12 @@ final class SecureSettingsTest {
         LaunchPlan plan = (LaunchPlan)
                 PlannedAgent.of(home, variables, "Consul v" + version).starts().result();
         for (SetupStep step : plan.invocation().steps()) {
-            step.change().make(CommandRunner.real(), _ -> {});
+            step.change().make(CommandRunner.real());
         }
-        return new ObjectMapper().readTree(home.resolve("launcher-secrets.json").toFile());
+        return new ObjectMapper().readTree(generated().file("secrets.json").toFile());
+    }
+
+    private Generated generated() {
+        return new Generated(home.resolve("data"));
     }
 }

@@ -148,7 +148,7 @@ final class RestartConsulIT extends WithSnapshots {
                 bin.resolve("consul"), """
                 #!/bin/sh
                 [ "$1" != version ] || exec echo Consul v1.22.0
-                sed -i 's/initial_management/master/; s/agent_recovery/agent_master/' "$CONSUL_CONFIG_DIR/launcher-secrets.json"
+                sed -i 's/initial_management/master/; s/agent_recovery/agent_master/' "${2#-config-file=}"
                 exec '%s' "$@"
                 """.formatted(cluster.consul().binary()));
         assertTrue(script.toFile().setExecutable(true));

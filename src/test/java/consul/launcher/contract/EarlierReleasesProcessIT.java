@@ -10,8 +10,6 @@ import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,61 +18,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Files that earlier releases wrote, and settings that they took.
 final class EarlierReleasesProcessIT extends WithScenario {
 
-    /// The bytes and times that a release left after a start with `CONSUL_LOCAL_CONFIG` and `CONSUL_ACL_AGENT_TOKEN`.
-    private void configurationOf(String release) throws IOException {
-        String local = "{\"node_name\":\"earlier\"}";
-        String secrets = "{\"acl\":{\"tokens\":{\"agent\":\"earlier\"}}}\n";
-        if (release.equals("f103fcc")) {
-            write("local.json", local, "2026-12-25T01:23:07.051963536Z");
-            write(".local.json.launcher", "23 bd14fa1d\n", "2026-12-25T01:23:07.047963536Z");
-            write("launcher-secrets.json", secrets, "2026-12-25T01:23:07.051963536Z");
-        } else {
-            write("local.json", local + "\n", "2026-12-25T01:23:07.064816Z");
-            write("launcher-secrets.json", secrets, "2026-12-25T01:23:07.353596Z");
-        }
-    }
-
-    private void write(String name, String content, String modified) throws IOException {
-        Path file = Files.writeString(scenario.config().resolve(name), content);
-        Files.setLastModifiedTime(file, FileTime.from(Instant.parse(modified)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"f103fcc", "f3ecaa7"})
-    void removesTheirFilesWhenTheVariablesAreGone(String release) throws IOException {
-        configurationOf(release);
-
-        scenario.run("agent").exits(0);
-
-        assertEquals(List.of(), Unchecked.list(scenario.config()));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"f103fcc", "f3ecaa7"})
-    void keepsALocalConfigurationThatWasEdited(String release) throws IOException {
-        configurationOf(release);
-        Files.writeString(scenario.localConfig(), "{\"node_name\":\"changed\"}");
-
-        scenario.run("agent").exits(0);
-
-        assertTrue(Files.exists(scenario.localConfig()));
+    /// All that formats 1 to 8 have in a configuration directory.
+    private void formerConfiguration() throws IOException {
+        Path config = scenario.config();
+        Files.writeString(scenario.localConfig(), "{}");
+        Files.writeString(config.resolve(".local.json.launcher"), "2 a3a6bf43\n");
+        Files.writeString(config.resolve("launcher-secrets.json"), "{\"acl\":{\"tokens\":{\"agent\":\"earlier\"}}}");
+        Files.writeString(config.resolve("launcher-checks.json"), "{}");
+        Files.writeString(Files.createDirectory(config.resolve("launcher-tls")).resolve("key.pem"), "earlier");
     }
 
     @Test
-    void removesTheMarkerOfALocalConfigurationThatItReplaces() throws IOException {
-        configurationOf("f103fcc");
+    void startsWithTheSecretsOfItsVariablesAndKeepsOnlyLocalJson() throws IOException {
+        formerConfiguration();
+        scenario.with("CONSUL_ACL_AGENT_TOKEN", "a long phrase").with("CONSUL_LAUNCHER_MODE", "exec");
 
-        scenario.with("CONSUL_LOCAL_CONFIG", "{}").run("agent").exits(0);
+        scenario.run("agent").exits(0);
 
         assertEquals(List.of(scenario.localConfig()), Unchecked.list(scenario.config()));
+        String secrets = Files.readString(scenario.generated().file("secrets.json"));
+        assertTrue(secrets.contains("\"a long phrase\""), secrets);
     }
 
     @Test
-    void passesATokenWithBlanksOn() throws IOException {
-        scenario.with("CONSUL_ACL_AGENT_TOKEN", "a long phrase").run("agent").exits(0);
+    @NeedsRoot
+    void doesNotStartWithFormerSecretsThatItCannotRemove() throws IOException {
+        formerConfiguration();
+        scenario.owned(Scenario.CONSUL_UID, Scenario.CONSUL_GID)
+                .prepared("mount --bind -o ro " + scenario.config() + " " + scenario.config());
 
-        String secrets = Files.readString(scenario.config().resolve("launcher-secrets.json"));
-        assertTrue(secrets.contains("\"a long phrase\""), secrets);
+        Outcome outcome = scenario.run("agent").exits(1);
+
+        outcome.assertOneError("launcher-secrets.json", "remove it yourself");
+        assertEquals(List.of(), outcome.calls("consul"));
     }
 
     @ParameterizedTest

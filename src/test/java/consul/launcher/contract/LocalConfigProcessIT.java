@@ -148,23 +148,13 @@ final class LocalConfigProcessIT extends WithScenario {
     }
 
     @Test
-    @DisplayName(
-            "rule 9: the launcher's own file goes with the variable, not where the start is refused or it was changed")
-    void goesWithItsVariable() throws IOException {
-        scenario.with("CONSUL_LOCAL_CONFIG", "{}").run("agent", "-dev");
+    @DisplayName("rule 9: it stays without its variable, as with the script")
+    void staysWithoutItsVariable() throws IOException {
+        scenario.with("CONSUL_LOCAL_CONFIG", "{}").run("agent", "-dev").exits(0);
 
-        scenario.without("CONSUL_LOCAL_CONFIG")
-                .with("CONSUL_BIND_INTERFACE", Scenario.NO_INTERFACE)
-                .refuses(1, "agent", "-dev");
+        scenario.with("CONSUL_LOCAL_CONFIG", "").run("agent", "-dev").exits(0);
+        scenario.without("CONSUL_LOCAL_CONFIG").run("agent").exits(0);
 
-        scenario.with("CONSUL_LOCAL_CONFIG", "")
-                .without("CONSUL_BIND_INTERFACE")
-                .run("agent", "-dev");
-        assertEquals(List.of(), files());
-
-        scenario.with("CONSUL_LOCAL_CONFIG", "{}").run("agent", "-dev");
-        Files.writeString(scenario.localConfig(), "{\"datacenter\": \"mine\"}");
-        scenario.without("CONSUL_LOCAL_CONFIG").run("agent", "-dev");
-        assertEquals("{\"datacenter\": \"mine\"}", Files.readString(scenario.localConfig()));
+        assertWritten("{}");
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.testkit.AwsIsolation;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.Generated;
 import consul.launcher.testkit.Recorder;
 import consul.launcher.testkit.Recorder.Call;
 import consul.launcher.testkit.Running;
@@ -106,6 +107,10 @@ final class Scenario implements AutoCloseable {
 
     Path localConfig() {
         return config().resolve("local.json");
+    }
+
+    Generated generated() {
+        return new Generated(data());
     }
 
     /// The launcher's working directory.
@@ -474,6 +479,7 @@ final class Scenario implements AutoCloseable {
     @Override
     public void close() {
         TestDirectory.endProcessesOf(home);
+        generated().remove();
         Unchecked.delete(home);
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.contract.Scenario.Outcome;
 import consul.launcher.testkit.Recorder.Call;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,9 @@ final class SecretsProcessIT extends WithScenario {
     private static final String KEY = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=";
     private static final String TOKEN = "5fdf5f35-0f7c-4d5f-8a0d-fc3d5a0e7b11";
 
-    private final Path file = scenario.config().resolve("launcher-secrets.json");
+    private Path file() {
+        return scenario.generated().file("secrets.json");
+    }
 
     private static void assertHidden(Object said) {
         assertFalse(said.toString().contains(KEY) || said.toString().contains(TOKEN), said::toString);
@@ -38,20 +41,70 @@ final class SecretsProcessIT extends WithScenario {
     void areWrittenForTheConsulUserAlone() throws IOException {
         Path mounted = Files.writeString(scenario.home().resolve("token"), TOKEN + "\n");
         scenario.with("CONSUL_ENCRYPT", KEY + "\r\n").with("CONSUL_ACL_AGENT_TOKEN_FILE", mounted.toString());
+        scenario.with("CONSUL_LAUNCHER_MODE", "exec");
         // What the launcher wrote is not the user's, so the next start writes it again.
         for (int start = 0; start < 2; start++) {
             Outcome outcome = scenario.run("agent");
 
             assertEquals(
                     "{\"encrypt\":\"" + KEY + "\",\"acl\":{\"tokens\":{\"agent\":\"" + TOKEN + "\"}}}\n",
-                    Files.readString(file));
-            assertEquals(Scenario.CONSUL + " 600", Scenario.ownerAndMode(file));
+                    Files.readString(file()));
+            assertEquals(Scenario.CONSUL + " 600", Scenario.ownerAndMode(file()));
             assertHidden(outcome);
             outcome.assertTells("encrypt from CONSUL_ENCRYPT, acl.tokens.agent from CONSUL_ACL_AGENT_TOKEN_FILE");
         }
 
-        scenario.without("CONSUL_ENCRYPT", "CONSUL_ACL_AGENT_TOKEN_FILE").run("agent");
-        assertFalse(Files.exists(file), "they go with their variables");
+        scenario.without("CONSUL_ENCRYPT", "CONSUL_ACL_AGENT_TOKEN_FILE");
+        assertEquals(List.of(), configFiles(scenario.run("agent")), "they go with their variables");
+    }
+
+    /// The files of the last start's `-config-file` flags.
+    private static List<Path> configFiles(Outcome outcome) {
+        return outcome.exits(0).calls("consul").getLast().arguments().stream()
+                .filter(word -> word.startsWith("-config-file="))
+                .map(word -> Path.of(word.split("=", 2)[1]))
+                .toList();
+    }
+
+    @Test
+    void endWithASupervisedAgent() {
+        scenario.with("CONSUL_ENCRYPT", KEY).programs().does("consul", "cat \"${2#-config-file=}\"\n");
+
+        Outcome outcome = scenario.run("agent");
+
+        assertTrue(outcome.stdout().contains(KEY), outcome::toString);
+        assertFalse(Files.exists(configFiles(outcome).getFirst().resolveSibling("")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @NeedsRoot
+    void needOnlyOneOfMemoryAndTheConfigurationDirectory(boolean hasMemory) {
+        Path readOnly = hasMemory ? scenario.config() : Path.of("/dev/shm");
+        scenario.owned(Scenario.CONSUL_UID, Scenario.CONSUL_GID)
+                .prepared("mount --bind -o ro " + readOnly + " " + readOnly)
+                .with("CONSUL_ENCRYPT", KEY)
+                .programs()
+                .does("consul", "cat \"${2#-config-file=}\"\n");
+
+        Outcome outcome = scenario.run("agent").exits(0);
+
+        assertTrue(outcome.stdout().contains(KEY), outcome::toString);
+        assertEquals(List.of(), Unchecked.list(scenario.config()));
+    }
+
+    /// Consul lets a later file win.
+    @ParameterizedTest
+    @CsvSource({"consul.json, '{}', true", "consul.json, '{\"encrypt\": \"\"}', false"})
+    void comeBeforeTheUsersFilesUnlessAnEarlyOneWouldEmptyThem(String name, String text, boolean isFirst)
+            throws IOException {
+        Files.writeString(scenario.config().resolve(name), text);
+
+        Outcome outcome = scenario.with("CONSUL_ENCRYPT", KEY).run("agent");
+
+        int secrets =
+                outcome.argv().indexOf("-config-file=" + configFiles(outcome).getFirst());
+        assertEquals(isFirst, secrets < outcome.argv().indexOf("-config-dir=" + scenario.config()), outcome::toString);
     }
 
     @Test
@@ -59,12 +112,13 @@ final class SecretsProcessIT extends WithScenario {
         Path hcl = Files.writeString(
                 scenario.config().resolve("consul.hcl"), "encrypt = \"" + KEY + "\"\nacl { tokens { agent = \"a\" } }");
         scenario.with("CONSUL_ENCRYPT", KEY)
+                .with("CONSUL_LAUNCHER_MODE", "exec")
                 .with("CONSUL_ACL_AGENT_TOKEN", TOKEN)
                 .with("CONSUL_ACL_DEFAULT_TOKEN", TOKEN);
 
         Outcome outcome = scenario.run("agent");
 
-        assertEquals("{\"acl\":{\"tokens\":{\"default\":\"" + TOKEN + "\"}}}\n", Files.readString(file));
+        assertEquals("{\"acl\":{\"tokens\":{\"default\":\"" + TOKEN + "\"}}}\n", Files.readString(file()));
         outcome.assertTells("CONSUL_ENCRYPT not used: encrypt in ", "consul.hcl");
         outcome.assertTells("CONSUL_ACL_AGENT_TOKEN not used: acl.tokens.agent in ", "consul.hcl");
         assertHidden(outcome);
@@ -73,7 +127,7 @@ final class SecretsProcessIT extends WithScenario {
         outcome = scenario.without("CONSUL_ACL_DEFAULT_TOKEN")
                 .with("CONSUL_LOCAL_CONFIG", "{\"acl\": {\"tokens\": [{\"agent\": 1}]}}")
                 .run("agent", "-encrypt=" + KEY);
-        assertFalse(Files.exists(file));
+        assertEquals(List.of(), configFiles(outcome));
         outcome.assertTells("CONSUL_ACL_AGENT_TOKEN not used: acl.tokens.agent in CONSUL_LOCAL_CONFIG");
     }
 

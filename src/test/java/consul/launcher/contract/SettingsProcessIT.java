@@ -3,6 +3,8 @@ package consul.launcher.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.contract.Scenario.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -22,6 +24,15 @@ final class SettingsProcessIT extends WithScenario {
             "CONSUL_HTTP_SSL_VERIFY=maybe",
             "AWS_ENDPOINT_URL=localhost:4566",
             "CONSUL_QUORUM_RECOVERY=yes");
+
+    @Test
+    void namesFiveOfManyConfigurationFilesAndCountsTheOthers() throws IOException {
+        for (int file = 100; file < 300; file++) {
+            Files.writeString(scenario.config().resolve(file + ".json"), "{}");
+        }
+
+        scenario.run("agent").exits(0).assertTells("Consul reads ", "/104.json and 195 more");
+    }
 
     /// `eu-west-1a` is a zone.
     @Test

@@ -406,6 +406,7 @@ public final class LocalCluster implements AutoCloseable {
             problems.add("killed " + left.stream().map(ProcessHandle::info).toList());
             Running.kill(left);
         }
+        agents.forEach(agent -> new Generated(agent.data()).remove());
         if (!problems.isEmpty()) {
             throw new AssertionError("the stop left something: " + String.join("; ", problems));
         }

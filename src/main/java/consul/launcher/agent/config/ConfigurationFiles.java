@@ -5,9 +5,9 @@ import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.files.DirectoryListing;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.settings.ContainerSettings;
-import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.GeneratedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,19 +19,26 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Reads configuration files as Consul does: a directory's files in the order of their names; a later file wins.
 /// What can't be read is left to Consul.
+///
+/// An early file is one in the launcher's directory whose name sorts before `launcher-secrets.json`. Others are late.
 final class ConfigurationFiles {
 
     /// Far above any configuration; keeps a wrong path from filling the launcher's small heap.
     private static final long LARGEST = 4L << 20;
+
+    /// About what the heap needs for a setting, beside its value.
+    private static final int BYTES_PER_SETTING = 200;
 
     /// The name of a file that is meant as configuration. Endings such as `.bak` turn a file off on purpose.
     private static final String MEANT_AS_CONFIGURATION =
@@ -42,6 +49,7 @@ final class ConfigurationFiles {
     private final String format;
     private final Map<String, Setting> settings = new HashMap<>();
     private final Map<String, Setting> emptied = new HashMap<>();
+    private final Set<String> emptiedEarly = new HashSet<>();
     private final List<Path> files = new ArrayList<>();
     private final List<Setting> retryJoin = new ArrayList<>();
     private final List<String> unreadable = new ArrayList<>();
@@ -49,6 +57,9 @@ final class ConfigurationFiles {
 
     /// A set, since the arguments may name the launcher's directory again.
     private final Set<Problem> invalidJson = new LinkedHashSet<>();
+
+    /// The bytes that further settings may take in the heap: at first, enough for 30,000 short ones.
+    private long room = 6L << 20;
 
     private ConfigurationFiles(Optional<Path> own, Optional<String> localJson, String format) {
         this.own = own.map(ConfigurationFiles::normal);
@@ -73,7 +84,8 @@ final class ConfigurationFiles {
                 reader.unreadable,
                 List.copyOf(reader.invalidJson),
                 reader.misnamed,
-                reader.emptied);
+                reader.emptied,
+                reader.emptiedEarly);
     }
 
     /// Reads a `-config-file` or `-config-dir`. Consul accepts a file or a directory for either flag.
@@ -82,6 +94,11 @@ final class ConfigurationFiles {
             Path path = Path.of(name);
             if (name.isEmpty()) {
                 skip("an empty -config-file or -config-dir", "it names nothing");
+            } else if (GeneratedFiles.includes(path)) {
+                // It is no part of the user's configuration, and is missing before a start and in other containers.
+                if (own.isEmpty() && Files.exists(path)) {
+                    readFile(path, name, name);
+                }
             } else if (isOwn(path) || Files.isDirectory(path)) {
                 readDirectory(path);
             } else if (!hasFormat(name)) {
@@ -109,13 +126,13 @@ final class ConfigurationFiles {
             names.add(ContainerSettings.LOCAL_CONFIG_FILE);
         }
         if (isOwn(directory)) {
-            names.add(SecretSettings.FILE);
+            names.add(GeneratedFiles.FORMER_SECRETS);
         }
         for (String name : names) {
             Path file = directory.resolve(name);
-            if (isOwn(directory) && name.equals(SecretSettings.FILE)) {
-                // Not read, since this start replaces or removes the file, unless it is another agent's. It overrides
-                // the empty values of earlier files.
+            if (isOwn(directory) && name.equals(GeneratedFiles.FORMER_SECRETS)) {
+                // Not read, since this start removes the file.
+                emptiedEarly.addAll(emptied.keySet());
                 emptied.clear();
             } else if (replacesLocalJson && name.equals(ContainerSettings.LOCAL_CONFIG_FILE)) {
                 readText(localJson.get(), name, Variables.CONSUL_LOCAL_CONFIG.name());
@@ -177,6 +194,10 @@ final class ConfigurationFiles {
         try {
             boolean hcl = format.isEmpty() ? name.endsWith(".hcl") : format.equals("hcl");
             ConfigurationText parsed = ConfigurationText.read(text, hcl ? Format.HCL : Format.JSON);
+            if (!takeRoomFor(parsed)) {
+                skip(source, "with the files before it, it has too many different keys and values");
+                return;
+            }
             parsed.values().forEach((key, value) -> {
                 if (value.isEmpty() && !key.startsWith("node_meta.")) {
                     settings.remove(key); // An empty value unsets the key.
@@ -192,6 +213,20 @@ final class ConfigurationFiles {
         } catch (ParseException e) {
             skip(source, String.valueOf(e.getMessage()));
         }
+    }
+
+    private boolean takeRoomFor(ConfigurationText text) {
+        Stream<String> ofNewKeys = text.values().entrySet().stream()
+                .filter(entry -> !settings.containsKey(entry.getKey()) && !emptied.containsKey(entry.getKey()))
+                .map(Map.Entry::getValue);
+        long needed = Stream.concat(ofNewKeys, text.retryJoin().stream())
+                .mapToLong(value -> BYTES_PER_SETTING + value.length())
+                .sum();
+        if (needed > room) {
+            return false;
+        }
+        room -= needed;
+        return true;
     }
 
     private void skip(String source, String why) {

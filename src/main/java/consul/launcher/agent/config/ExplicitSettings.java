@@ -63,7 +63,7 @@ public final class ExplicitSettings {
     /// @param arguments what follows `agent`
     /// @param addressFlags the flags of `CONSUL_BIND`, then those of `CONSUL_CLIENT`, where set
     /// @param directory the launcher's configuration directory; need not exist
-    /// @param localJson the text that its `local.json` will hold, `""` if it will be removed; absent if it stays
+    /// @param localJson the text that its `local.json` will hold; absent if it stays
     public static ExplicitSettings read(
             List<String> arguments, List<Flag> addressFlags, Path directory, Optional<String> localJson) {
         AgentArguments parsed = AgentArguments.parse(arguments);
@@ -277,6 +277,13 @@ public final class ExplicitSettings {
                 .filter(emptied::containsKey)
                 .map(emptied::get)
                 .toList();
+    }
+
+    /// Whether an early file has an empty value for any of these generated keys.
+    public boolean isEmptiedEarly(List<String> keys) {
+        return keys.stream()
+                .flatMap(key -> KeyNames.emptying(key).stream())
+                .anyMatch(ofFiles().emptiedEarly()::contains);
     }
 
     /// How many keys of node metadata are set.

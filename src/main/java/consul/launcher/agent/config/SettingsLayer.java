@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// The settings from one kind of source: `-hcl` arguments, flags, or configuration files.
@@ -18,7 +19,8 @@ import java.util.function.UnaryOperator;
 /// @param unreadable a sentence for each text or file that could not be read, and that Consul may accept
 /// @param invalidJson a problem for each file that Consul will refuse for its syntax
 /// @param misnamed files that seem meant as configuration, and that Consul doesn't read because of their names
-/// @param emptied the keys that get an empty value after Consul has read the generated file
+/// @param emptied the keys with an empty value in a late file, which overrides a variable
+/// @param emptiedEarly those with an empty value in an early file, which doesn't
 public record SettingsLayer(
         Map<String, Setting> settings,
         List<Setting> retryJoin,
@@ -26,11 +28,12 @@ public record SettingsLayer(
         List<String> unreadable,
         List<Problem> invalidJson,
         List<String> misnamed,
-        Map<String, Setting> emptied) {
+        Map<String, Setting> emptied,
+        Set<String> emptiedEarly) {
 
     /// A layer that comes from no file.
     SettingsLayer(Map<String, Setting> settings, List<Setting> retryJoin, List<String> unreadable) {
-        this(settings, retryJoin, List.of(), unreadable, List.of(), List.of(), Map.of());
+        this(settings, retryJoin, List.of(), unreadable, List.of(), List.of(), Map.of(), Set.of());
     }
 
     static SettingsLayer ofHclArguments(AgentArguments arguments) {

@@ -16,9 +16,6 @@ import java.util.function.BiPredicate;
 /// @param problems none of them quotes a secret
 public record SecretSettings(List<Secret> secrets, List<Problem> problems) {
 
-    /// The file in the configuration directory that passes the secrets to Consul.
-    public static final String FILE = "launcher-secrets.json";
-
     /// A variable, and the key that it sets in Consul's configuration.
     private record Mapping(Variable<String> variable, String key) {}
 

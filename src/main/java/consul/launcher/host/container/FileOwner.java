@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// The uid and gid of a file; an image need not have names for them.
 ///
@@ -14,6 +15,13 @@ record FileOwner(int uid, int gid) {
     static FileOwner of(Path path) throws IOException {
         return new FileOwner(
                 (Integer) Files.getAttribute(path, "unix:uid"), (Integer) Files.getAttribute(path, "unix:gid"));
+    }
+
+    /// Empty if the launcher's user stays.
+    static Optional<FileOwner> of(Privileges user) {
+        return user instanceof Privileges.Dropped dropped
+                ? Optional.of(new FileOwner(dropped.uid(), dropped.gid()))
+                : Optional.empty();
     }
 
     /// Changes a directory's owner. Follows symbolic links, but only those that [#resolveTrustedLinks] allows.

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The part of Consul's configuration that comes from the variables for secrets, ACLs and TLS.
@@ -17,15 +18,9 @@ import java.util.stream.Stream;
 /// @param tlsFiles each has one of the names below as its key
 public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settings, List<Secret> tlsFiles) {
 
-    /// The subdirectory of the configuration directory for the PEM files. They need their own directory, because with
-    /// `-config-format` Consul parses every file in the configuration directory.
-    public static final String TLS_DIRECTORY = "launcher-tls";
-
     public static final String AUTHORITY = "ca.pem";
     public static final String CERTIFICATE = "cert.pem";
     public static final String KEY = "key.pem";
-
-    static final List<String> TLS_FILES = List.of(AUTHORITY, CERTIFICATE, KEY);
 
     /// An empty one, to be filled.
     public GeneratedConfig() {
@@ -38,8 +33,15 @@ public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settin
                 .toList();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return settings.isEmpty() && secrets.isEmpty();
+    }
+
+    public GeneratedConfig without(Set<String> keys) {
+        Map<String, JsonNode> otherSettings = new LinkedHashMap<>(settings);
+        otherSettings.keySet().removeAll(keys);
+        return new GeneratedConfig(
+                secrets.stream().filter(it -> !keys.contains(it.key())).toList(), otherSettings, tlsFiles);
     }
 
     List<Secret> secretsAndFiles() {

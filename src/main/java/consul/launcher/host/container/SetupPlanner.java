@@ -1,13 +1,11 @@
 package consul.launcher.host.container;
 
 import consul.launcher.common.settings.ContainerSettings;
-import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.common.variable.Secret;
 import consul.launcher.host.container.DirectoryPlanner.Need;
 import consul.launcher.host.container.DirectoryPlanner.Outcome;
 import java.nio.file.Files;
@@ -27,21 +25,20 @@ public final class SetupPlanner {
     /// @param steps in the order in which they must be made
     /// @param withheld `-data-dir` or `-config-dir` with the reason, if the directory is unusable and not needed
     /// @param problems what stops the launch
-    /// @param warnings of files that another agent has written into the configuration directory
-    public record Plan(
-            List<SetupStep> steps,
-            ConfigWriter writer,
-            Map<String, String> withheld,
-            List<Problem> problems,
-            List<String> warnings) {
+    public record Plan(List<SetupStep> steps, Map<String, String> withheld, List<Problem> problems) {
 
-        public static final Plan NOTHING = new Plan(List.of(), ConfigWriter.NO_AGENT, Map.of(), List.of(), List.of());
+        public static final Plan NOTHING = new Plan(List.of(), Map.of(), List.of());
     }
+
+    /// What the launcher generated in the configuration directory up to format 8, beside the secrets.
+    private static final String FORMER_CHECKS = "launcher-checks.json";
+
+    private static final List<String> FORMER_OTHERS = List.of("launcher-tls", ".local.json.launcher");
 
     private final ContainerSettings settings;
     private final Environment environment;
     private final ProcessCredentials self;
-    private final ConfigWriter writer;
+    private final Privileges owner;
     private final Optional<String> localConfig;
     private final Optional<FileOwner> consul;
     private final DirectoryPlanner directories;
@@ -51,25 +48,16 @@ public final class SetupPlanner {
     private final List<SetupStep> steps = new ArrayList<>();
     private final Map<String, String> withheld = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
 
     /// @param owner the user who gets the directories and files
     /// @param localConfig the text for `local.json`
-    public SetupPlanner(
-            Settings settings,
-            ProcessCredentials self,
-            Privileges owner,
-            ConfigWriter writer,
-            Optional<String> localConfig) {
+    public SetupPlanner(Settings settings, ProcessCredentials self, Privileges owner, Optional<String> localConfig) {
         this.settings = settings.container();
         this.environment = settings.environment();
         this.self = self;
-        this.writer = writer;
+        this.owner = owner;
         this.localConfig = localConfig;
-        this.consul = switch (owner) {
-            case Privileges.Dropped user -> Optional.of(new FileOwner(user.uid(), user.gid()));
-            case Privileges.Kept _ -> Optional.empty();
-        };
+        this.consul = FileOwner.of(owner);
         this.directories = new DirectoryPlanner(self, consul);
         this.configuredData = this.settings.dataDirectory().value();
         this.config = this.settings.configDirectory().value();
@@ -78,22 +66,26 @@ public final class SetupPlanner {
     /// For `agent …` as a server or a client.
     ///
     /// @param data the agent's data directory; empty for an empty `-data-dir`, which is left to Consul
-    public Plan forAgent(Optional<Path> data, GeneratedConfig secrets) {
+    public Plan forAgent(Optional<Path> data, GeneratedConfig secrets, GeneratedFiles files) {
         require(configuredDataDirectory(data), "set CONSUL_DATA_DIR");
         otherDataDirectory(data);
-        configDirectory(localConfig.isEmpty() && secrets.isEmpty() ? Need.READ : Need.WRITE, secrets.secretsAndFiles());
+        configDirectory(localConfig.isEmpty() ? Need.READ : Need.WRITE);
         replaceLocalConfig();
-        replaceSecrets(secrets);
-        replaceTlsFiles(secrets);
+        removal(GeneratedFiles.FORMER_SECRETS).ifPresent(steps::add);
+        removal(FORMER_CHECKS).ifPresent(steps::add);
+        FORMER_OTHERS.forEach(name -> removal(name).map(SetupStep::optional).ifPresent(steps::add));
+        if (!secrets.isEmpty()) {
+            steps.add(SetupStep.writeSecrets(files, secrets, owner));
+        }
         privilegedPorts();
         return plan();
     }
 
-    /// For `agent -dev …`. The secrets file is kept, since it may belong to another agent that is running.
+    /// For `agent -dev …`, which gets no secrets.
     public Plan forDevAgent(Optional<Path> data) {
         withholdIfUnusable(configuredDataDirectory(data), "-data-dir");
         otherDataDirectory(data);
-        configDirectory(localConfig.isEmpty() ? Need.READ : Need.WRITE, List.of());
+        configDirectory(localConfig.isEmpty() ? Need.READ : Need.WRITE);
         replaceLocalConfig();
         privilegedPorts();
         return plan();
@@ -102,8 +94,9 @@ public final class SetupPlanner {
     /// For `consul agent …`, which gets no directory from the launcher.
     public Plan forExplicitAgent() {
         steps.addAll(directories.provideAndOwn(configuredData, Need.NONE).steps());
-        configDirectory(localConfig.isEmpty() ? Need.NONE : Need.WRITE, List.of());
+        configDirectory(localConfig.isEmpty() ? Need.NONE : Need.WRITE);
         replaceLocalConfig();
+        removal(FORMER_CHECKS).map(SetupStep::optional).ifPresent(steps::add);
         privilegedPorts();
         return plan();
     }
@@ -111,7 +104,7 @@ public final class SetupPlanner {
     /// For Consul's other commands, such as `members`.
     public Plan forConsulCommand() {
         steps.addAll(directories.provideAndOwn(configuredData, Need.NONE).steps());
-        configDirectory(Need.NONE, List.of());
+        configDirectory(Need.NONE);
         offerLocalConfig();
         privilegedPorts();
         return plan();
@@ -124,7 +117,7 @@ public final class SetupPlanner {
     }
 
     private Plan plan() {
-        return new Plan(List.copyOf(steps), writer, Map.copyOf(withheld), List.copyOf(problems), List.copyOf(warnings));
+        return new Plan(List.copyOf(steps), Map.copyOf(withheld), List.copyOf(problems));
     }
 
     private Outcome configuredDataDirectory(Optional<Path> data) {
@@ -142,7 +135,7 @@ public final class SetupPlanner {
         }
     }
 
-    private void configDirectory(Need need, List<Secret> secrets) {
+    private void configDirectory(Need need) {
         if (need != Need.NONE) {
             MissingDirectory.problem(Variables.CONSUL_CONFIG_DIR, config).ifPresent(problems::add);
         }
@@ -151,21 +144,9 @@ public final class SetupPlanner {
         if (need != Need.WRITE && isDefault && !Files.exists(config)) {
             withholdIfUnusable(outcome, "-config-dir");
         } else {
-            require(outcome, configRemedy(secrets));
+            String asFile = ", or put the configuration there as a file instead of CONSUL_LOCAL_CONFIG";
+            require(outcome, "set CONSUL_CONFIG_DIR" + (localConfig.isPresent() ? asFile : ""));
         }
-    }
-
-    private String configRemedy(List<Secret> secrets) {
-        List<String> variables = new ArrayList<>();
-        if (localConfig.isPresent()) {
-            variables.add(Variables.CONSUL_LOCAL_CONFIG.name());
-        }
-        secrets.forEach(secret -> variables.add(secret.variable()));
-        if (variables.isEmpty()) {
-            return "set CONSUL_CONFIG_DIR";
-        }
-        return "set CONSUL_CONFIG_DIR, or put the configuration there as a file instead of "
-                + String.join(", ", variables);
     }
 
     private void require(Outcome directory, String otherRemedy) {
@@ -182,26 +163,23 @@ public final class SetupPlanner {
         directory.obstacle().ifPresent(why -> withheld.put(flag, why));
     }
 
-    /// Writes `local.json` for an agent, or removes the one that an earlier start of it wrote.
     private void replaceLocalConfig() {
-        ConfigFile file = file(ContainerSettings.LOCAL_CONFIG_FILE);
         if (localConfig.isEmpty()) {
-            if (ConfigFile.isUnchanged(file.path())) {
-                removeOrWarn(file, "written by the launcher from a CONSUL_LOCAL_CONFIG that is no longer set");
-            }
-        } else if (Files.isDirectory(file.path())) {
+            return;
+        }
+        ConfigFile file = localJson();
+        if (Files.isDirectory(file.path())) {
             problems.add(new Problem(
                     file.path() + " is a directory, as Docker makes one where a file to mount is missing",
                     "remove it, or mount the file and unset CONSUL_LOCAL_CONFIG"));
         } else {
-            file.warningIfReplacedBy(localConfig.get()).ifPresent(warnings::add);
             steps.add(writeLocalConfig(file, localConfig.get()));
         }
     }
 
-    /// Tries to write `local.json` if it differs. Never removes it, since a running agent may use it.
+    /// Tries to write `local.json` if it differs.
     private void offerLocalConfig() {
-        ConfigFile file = file(ContainerSettings.LOCAL_CONFIG_FILE);
+        ConfigFile file = localJson();
         if (localConfig.isPresent() && !file.holds(localConfig.get())) {
             steps.add(writeLocalConfig(file, localConfig.get()).optional());
         }
@@ -215,40 +193,13 @@ public final class SetupPlanner {
         return SetupStep.writeLocalConfig(file, text, consul, SetupStep.Readers.GROUP);
     }
 
-    private void replaceSecrets(GeneratedConfig secrets) {
-        ConfigFile file = file(SecretSettings.FILE);
-        if (!secrets.isEmpty()) {
-            file.warningIfReplacedBy(secrets.json()).ifPresent(warnings::add);
-            steps.add(SetupStep.writeSecrets(file, secrets, consul));
-        } else if (Files.exists(file.path())) {
-            removeOrWarn(file, "whose variables are no longer set");
-        }
+    private ConfigFile localJson() {
+        return new ConfigFile(config.resolve(ContainerSettings.LOCAL_CONFIG_FILE));
     }
 
-    /// The step for the secrets writes the files that this agent uses.
-    private void replaceTlsFiles(GeneratedConfig secrets) {
-        if (!Files.isDirectory(config.resolve(GeneratedConfig.TLS_DIRECTORY), LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        for (String name : GeneratedConfig.TLS_FILES) {
-            ConfigFile file = file(GeneratedConfig.TLS_DIRECTORY + "/" + name);
-            Optional<Secret> used = secrets.tlsFiles().stream()
-                    .filter(pem -> pem.key().equals(name))
-                    .findFirst();
-            if (used.isPresent()) {
-                file.warningIfReplacedBy(used.get().value()).ifPresent(warnings::add);
-            } else if (ConfigFile.isUnchanged(file.path()) && file.isOwn()) {
-                steps.add(SetupStep.remove(file, "which this agent doesn't use"));
-            }
-        }
-    }
-
-    private void removeOrWarn(ConfigFile file, String why) {
-        file.warningIfKept().ifPresentOrElse(warnings::add, () -> steps.add(SetupStep.remove(file, why)));
-    }
-
-    private ConfigFile file(String name) {
-        return new ConfigFile(config.resolve(name), writer);
+    private Optional<SetupStep> removal(String name) {
+        Path path = config.resolve(name);
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS) ? Optional.of(SetupStep.remove(path)) : Optional.empty();
     }
 
     private void privilegedPorts() {

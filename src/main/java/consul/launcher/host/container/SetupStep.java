@@ -1,6 +1,7 @@
 package consul.launcher.host.container;
 
 import consul.launcher.common.files.FileErrors;
+import consul.launcher.common.files.NoFollow;
 import consul.launcher.common.log.ResourceLimits;
 import consul.launcher.common.variable.Problem;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
 
     /// Makes the change.
     public interface Change {
-        void make(CommandRunner runner, Consumer<String> warnings) throws IOException;
+        void make(CommandRunner runner) throws IOException;
     }
 
     private static final String CAPABILITY = "cap_net_bind_service=+ep";
@@ -64,7 +65,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
     /// @return the problem that ends the start
     public Optional<Problem> apply(CommandRunner runner, Consumer<String> warnings) {
         try {
-            change.make(runner, warnings);
+            change.make(runner);
             return Optional.empty();
         } catch (IOException e) {
             String what = "can't " + description() + ": " + FileErrors.describe(e);
@@ -83,21 +84,25 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
     }
 
     static SetupStep createDirectory(Path path, Optional<FileOwner> owner) {
-        return new SetupStep(
-                Action.CREATE_DIRECTORY, path, owned(owner), true, mount(path), (_, _) -> create(path, owner));
+        return new SetupStep(Action.CREATE_DIRECTORY, path, owned(owner), true, mount(path), _ -> create(path, owner));
     }
 
     static SetupStep changeOwner(Path path, FileOwner owner) {
-        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, true, mount(path), (_, _) -> {
+        return new SetupStep(Action.CHANGE_OWNER, path, " to " + owner, true, mount(path), _ -> {
             owner.chownDirectory(path);
             DataDirectoryLock.chownToDirectoryOwner(path);
         });
     }
 
-    /// @param why what the file is
-    static SetupStep remove(ConfigFile file, String why) {
-        Path path = file.path();
-        return new SetupStep(Action.REMOVE, path, ", " + why, false, "remove " + path, (_, _) -> file.removeIfOwn());
+    /// Removes a file or directory that an earlier launcher has generated.
+    static SetupStep remove(Path path) {
+        return new SetupStep(
+                Action.REMOVE,
+                path,
+                ", which an earlier launcher has generated",
+                true,
+                "remove it yourself",
+                _ -> NoFollow.deleteTree(path));
     }
 
     /// Creates the directory too, if no earlier step has.
@@ -110,23 +115,22 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 true,
                 "make its directory writable, or put the configuration there as a file ("
                         + FileOwner.describe(FileOwner.nearestExisting(directory)) + ")",
-                (_, warnings) -> {
+                _ -> {
                     if (!Files.isDirectory(directory)) {
                         create(directory, owner);
                     }
-                    file.write(content, owner, readers.permissions, warnings);
+                    file.write(content, owner, readers.permissions);
                 });
     }
 
-    static SetupStep writeSecrets(ConfigFile file, GeneratedConfig secrets, Optional<FileOwner> owner) {
+    static SetupStep writeSecrets(GeneratedFiles files, GeneratedConfig secrets, Privileges reader) {
         return new SetupStep(
                 Action.WRITE,
-                file.path(),
-                " (" + secrets + "), mode 0600" + owned(owner),
+                files.path(GeneratedFiles.SECRETS),
+                " (" + secrets + "), mode 0600" + owned(FileOwner.of(reader)),
                 true,
-                "make the configuration directory writable for the launcher, which as root needs the capabilities CHOWN"
-                        + " and DAC_OVERRIDE",
-                new PassedSecrets(file, secrets, owner));
+                "give the container a writable /dev/shm with room, and a launcher that is root the capability CHOWN",
+                new PassedSecrets(files, secrets, reader));
     }
 
     /// Gives the Consul binary the capability to listen at ports below 1024.
@@ -138,7 +142,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 true,
                 "allow the capabilities SETFCAP and NET_BIND_SERVICE and a root file system that isn't read-only, or unset"
                         + " CONSUL_ALLOW_PRIVILEGED_PORTS and use ports above 1023",
-                (runner, _) -> {
+                runner -> {
                     CommandRunner.Result result = runner.run(List.of("setcap", CAPABILITY, binary.toString()));
                     if (result.exitCode() != 0) {
                         throw new IOException("exit code " + result.exitCode() + ", "

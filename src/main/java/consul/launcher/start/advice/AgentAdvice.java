@@ -8,6 +8,7 @@ import consul.launcher.agent.data.Keyring;
 import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.text.Names;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.ProcessCredentials;
@@ -148,7 +149,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         List<String> files =
                 agent.explicit().files().stream().map(Path::toString).toList();
         if (!files.isEmpty()) {
-            diagnostics.note("Consul reads " + String.join(", ", files));
+            diagnostics.note("Consul reads " + Names.first(5, files));
         }
     }
 

@@ -6,6 +6,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.host.container.CommandRunner;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.host.container.ProcessCredentials;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityField;
@@ -32,7 +33,7 @@ import java.util.Set;
 /// What a subcommand uses from outside: settings, streams, clock, files, processes and metadata. Tests replace it.
 ///
 /// @param out stdout, for the command's output, such as a launch plan. Everything else is logged to stderr
-/// @param proc `/proc`, or a test's directory. `sys` is beside it
+/// @param proc `/proc`, or a test's directory. `sys` and `dev` are beside it
 /// @param etc `/etc`, or a test's directory
 public record LauncherContext(
         Settings settings,
@@ -75,6 +76,15 @@ public record LauncherContext(
     /// The user and the capabilities of the launcher itself.
     public ProcessCredentials credentials() {
         return ProcessCredentials.read(proc.resolve("self/status"));
+    }
+
+    /// Those of the agent with this data directory.
+    public GeneratedFiles generatedFiles(Path data) {
+        return GeneratedFiles.of(
+                proc,
+                credentials().uid(),
+                settings.container().configDirectory().value(),
+                data);
     }
 
     /// The name that Consul takes without `-node`; empty if it can't be read.

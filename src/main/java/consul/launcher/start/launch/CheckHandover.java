@@ -10,15 +10,12 @@ import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.log.Log;
-import consul.launcher.host.container.ConfigFile;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.protection.Safeguard;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,26 +31,20 @@ import java.util.stream.Collectors;
 /// with their last status. As soon as Consul has read them, they become stored checks again.
 final class CheckHandover {
 
-    private static final String FILE = "launcher-checks.json";
-
     /// Short, since a reload before the handover's end would read the definitions again.
     private static final Duration PAUSE = Duration.ofMillis(10);
-
-    /// Far more than Consul needs to read its configuration.
-    private static final Duration LONGEST_START = Duration.ofMinutes(1);
 
     private final LaunchPlan plan;
     private final LauncherContext context;
     private final Log log;
-    private final ConfigFile file;
     private final CheckCopies copies;
+
+    private boolean areDefined;
 
     CheckHandover(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
         this.context = context;
         this.log = context.log();
-        Path directory = context.settings().container().configDirectory().value();
-        this.file = new ConfigFile(directory.resolve(FILE), plan.invocation().writer());
         this.copies = new CheckCopies(new DataFiles(plan.dataDirectory()));
     }
 
@@ -61,9 +52,10 @@ final class CheckHandover {
     ///
     /// @param statuses by the check's id, as the previous agent has just reported them
     /// @param version of the Consul to start, if it is known
-    void begin(Map<String, String> statuses, Optional<ConsulVersion> version) {
+    /// @return the flags that Consul must get
+    synchronized List<String> begin(Map<String, String> statuses, Optional<ConsulVersion> version) {
         if (statuses.isEmpty() || !plan.has(Safeguard.CHECK_HANDOVER)) {
-            return;
+            return List.of();
         }
         try {
             List<StoredCheck> checks = new ArrayList<>();
@@ -82,12 +74,14 @@ final class CheckHandover {
                 copies.keep(checks);
                 log.info("these checks keep their status until they run: " + definitions.keySet());
                 Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
+                return List.of(files().flag(GeneratedFiles.CHECKS));
             }
         } catch (IOException e) {
             log.warn("checks are critical until they run, since their status can't be passed to Consul: "
                     + FileErrors.describe(e));
             finish();
         }
+        return List.of();
     }
 
     /// The stored checks that behave the same if the configuration defines them.
@@ -120,7 +114,15 @@ final class CheckHandover {
     private void define(Map<String, ObjectNode> definitions) throws IOException {
         ObjectNode configuration = Json.newObject();
         configuration.putArray("checks").addAll(definitions.values());
-        file.writeSecret(configuration.toString(), plan.invocation().privileges(), log::warn);
+        files().write(
+                        GeneratedFiles.CHECKS,
+                        configuration.toString(),
+                        plan.invocation().privileges());
+        areDefined = !definitions.isEmpty();
+    }
+
+    private GeneratedFiles files() {
+        return context.generatedFiles(plan.dataDirectory());
     }
 
     private void finishOnceRead() {
@@ -143,27 +145,14 @@ final class CheckHandover {
             return;
         }
         try {
-            // The definitions go first: with them, a reload would delete the stored checks again.
-            if (Files.exists(file.path())) {
-                removeDefinitions();
+            // The definitions go first: with them, a reload would delete the stored checks again. Their file
+            // stays, since a reload needs it.
+            if (areDefined) {
+                define(Map.of());
             }
             copies.putBack();
         } catch (IOException e) {
             warnOfUnfinished(e);
-        }
-    }
-
-    /// Those of another agent stay while its Consul may be starting. Later they would only stop this agent, which
-    /// lacks their services.
-    private void removeDefinitions() throws IOException {
-        Instant written = Files.getLastModifiedTime(file.path()).toInstant();
-        boolean isAbandoned =
-                written.plus(LONGEST_START).isBefore(context.clock().instant());
-        Optional<String> warning = file.warningIfKept();
-        if (warning.isEmpty() || isAbandoned) {
-            Files.deleteIfExists(file.path());
-        } else {
-            log.warn(warning.get());
         }
     }
 

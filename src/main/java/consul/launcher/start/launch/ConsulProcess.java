@@ -16,12 +16,15 @@ final class ConsulProcess implements SupervisedCommand {
             List.of(Variables.CONSUL_ACL_MANAGEMENT_TOKEN.name(), Variables.CONSUL_TLS_KEY.name());
 
     private final LaunchPlan plan;
+    private final List<String> lastFlags;
     private final LauncherContext context;
     private final JoinRenewal joins;
     private volatile ExecCommand command;
 
-    ConsulProcess(LaunchPlan plan, LauncherContext context) {
+    /// @param lastFlags follow the planned command
+    ConsulProcess(LaunchPlan plan, List<String> lastFlags, LauncherContext context) {
         this.plan = plan;
+        this.lastFlags = lastFlags;
         this.joins = new JoinRenewal(plan, context);
         this.context = context;
         this.command = plan.invocation().execution();
@@ -33,7 +36,7 @@ final class ConsulProcess implements SupervisedCommand {
 
     @Override
     public ProcessBuilder process() {
-        ProcessBuilder consul = new ProcessBuilder(command.words());
+        ProcessBuilder consul = new ProcessBuilder(command.followedBy(lastFlags).words());
         consul.environment().putAll(command.environment());
         new StarterVariables(context.settings().environment()).restore(consul.environment());
         WITHHELD_SECRETS.forEach(consul.environment()::remove);

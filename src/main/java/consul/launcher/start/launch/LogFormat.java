@@ -9,7 +9,6 @@ import consul.launcher.common.text.Booleans;
 import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.host.container.ContainerCommand;
-import consul.launcher.start.plan.OwnConfiguration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ final class LogFormat {
 
     private static ExplicitSettings read(ContainerCommand command, Settings settings) {
         Path directory = settings.container().configDirectory().value();
-        Optional<String> localJson = new OwnConfiguration(command, settings).localJson();
+        Optional<String> localJson = settings.container().localConfig();
         if (command.kind() == ContainerCommand.Kind.AGENT) {
             return ExplicitSettings.read(command.flags(), flagsInVariables(settings.container()), directory, localJson);
         }

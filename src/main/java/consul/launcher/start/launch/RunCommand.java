@@ -1,10 +1,11 @@
 package consul.launcher.start.launch;
 
+import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.host.container.Mounts;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.process.Session;
 import consul.launcher.host.process.Supervisor;
@@ -13,7 +14,7 @@ import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.VersionPrefetch;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,6 @@ public final class RunCommand {
             CommandCheck.requireUtf8Arguments(plan);
             OptionalInt exitCode = superviseOrWait(plan);
             if (exitCode.isPresent()) {
-                releaseConfiguration(plan);
                 return exitCode.getAsInt();
             }
         }
@@ -75,8 +75,9 @@ public final class RunCommand {
                 return OptionalInt.empty();
             }
             new EmptyClusterGuard(plan, context).run();
-            var consul = new ConsulProcess(plan, context);
-            return OptionalInt.of(superviseWithChecks(plan, consul, watch(plan, consul, data)));
+            int exitCode = superviseWithChecks(plan, data);
+            removeGeneratedFiles(plan);
+            return OptionalInt.of(exitCode);
         }
     }
 
@@ -138,6 +139,7 @@ public final class RunCommand {
         if (plan.keepsData()) {
             data.takeOver();
         }
+        removeGeneratedFiles(plan);
         for (SetupStep step : plan.invocation().steps()) {
             if (step.action() != SetupStep.Action.CREATE_DIRECTORY) {
                 apply(step, plan);
@@ -149,23 +151,23 @@ public final class RunCommand {
     }
 
     private void apply(SetupStep step, LaunchPlan plan) {
-        Optional<Problem> problem = step.apply(context.runner(), warning -> warnIfNew(warning, plan));
+        Optional<Problem> problem = step.apply(context.runner(), log::warn);
         if (problem.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, problem.get().line());
         }
     }
 
-    /// The plan's warnings are logged already.
-    private void warnIfNew(String warning, LaunchPlan plan) {
-        if (!plan.warnings().contains(warning)) {
-            log.warn(warning);
+    /// Call it while the data directory is locked, since the next agent there may have the same files.
+    private void removeGeneratedFiles(LaunchPlan plan) {
+        if (!plan.keepsData()) {
+            return;
         }
-    }
-
-    /// Call it when the data directory is unlocked, since it waits for a stalled disk.
-    private void releaseConfiguration(LaunchPlan plan) {
-        Path directory = context.settings().container().configDirectory().value();
-        plan.invocation().writer().release(directory, Mounts.read(context.proc()));
+        GeneratedFiles files = context.generatedFiles(plan.dataDirectory());
+        try {
+            files.remove();
+        } catch (IOException e) {
+            log.warn("can't remove " + files.directory() + ": " + FileErrors.describe(e));
+        }
     }
 
     private void waitUntilFree(DataDirectory data, Runnable meanwhile) {
@@ -179,10 +181,11 @@ public final class RunCommand {
         return new AgentWatchFactory(plan, consul.joins(), context).create(data.readyFile(), data.healthFile());
     }
 
-    private int superviseWithChecks(LaunchPlan plan, ConsulProcess consul, SupervisorListener watch) {
+    private int superviseWithChecks(LaunchPlan plan, DataDirectory data) {
         var checks = new CheckHandover(plan, context);
-        checks.begin(takeover.checkStatuses(), takeover.consulVersion());
-        int exitCode = supervise(plan, consul, watch);
+        List<String> flags = checks.begin(takeover.checkStatuses(), takeover.consulVersion());
+        var consul = new ConsulProcess(plan, flags, context);
+        int exitCode = supervise(plan, consul, watch(plan, consul, data));
         checks.finish();
         return exitCode;
     }

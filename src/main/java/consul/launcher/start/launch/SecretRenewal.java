@@ -6,6 +6,7 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.host.container.PassedSecrets;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.start.context.LauncherContext;
@@ -32,8 +33,9 @@ record SecretRenewal(LaunchPlan plan, LauncherContext context) {
         Path directory = settings.container().configDirectory().value();
         var explicit = ExplicitSettings.read(plan.agentArguments(), List.of(), directory, Optional.empty());
         var diagnostics = new Diagnostics();
-        GeneratedConfig config =
-                new SecretsPlanner(context, new ConfiguredAgent(settings.agent(), explicit), diagnostics).plan();
+        var agent = new ConfiguredAgent(settings.agent(), explicit);
+        GeneratedFiles files = context.generatedFiles(plan.dataDirectory());
+        GeneratedConfig config = new SecretsPlanner(context, agent, files, diagnostics).plan();
         for (Problem problem : diagnostics.problems()) {
             context.log().warn("Consul keeps the old secret: " + problem.line());
         }

@@ -10,11 +10,13 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.container.AddressFlags;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.host.container.NetworkInterfaces;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupPlanner;
@@ -72,7 +74,10 @@ final class AgentPlanner {
         List<Flag> addressFlags = addressFlags();
         ConfiguredAgent given = readDefinition(addressFlags);
         new DefinitionCheck(given, diagnostics).run();
-        GeneratedConfig generated = new SecretsPlanner(context, given, diagnostics).plan();
+        DataLocation location = DataLocation.of(command, settings.container(), addressFlags);
+        Path data = location.directory();
+        GeneratedFiles files = context.generatedFiles(data);
+        GeneratedConfig generated = new SecretsPlanner(context, given, files, diagnostics).plan();
         var agent = new ConfiguredAgent(given.variables(), given.explicit().withGenerated(generated));
         Discovery discovery = Discovery.of(agent, settings.agent().tag(), diagnostics);
         Settings cluster = settings.with(discovery.implied());
@@ -83,9 +88,9 @@ final class AgentPlanner {
 
         // What the container needs for it.
         Privileges user = container.user();
-        DataLocation location = DataLocation.of(command, settings.container(), addressFlags);
-        Path data = location.directory();
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
+        GeneratedConfig passed =
+                generated.without(agent.explicit().ofFiles().emptied().keySet());
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, passed);
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.
@@ -107,7 +112,14 @@ final class AgentPlanner {
         servers.explain(diagnostics);
         Host host = host(network(agent, instance, rule), data, servers.addresses());
         var builder = new AgentCommandBuilder(agent, identity, host, diagnostics);
-        List<Flag> flags = builder.build(directoryFlags(setup));
+        List<Flag> paths = directoryFlags(setup);
+        if (agent.isClusterMember() && !passed.isEmpty()) {
+            // The user's files come later, and so win. But an empty key in an early one must not undo a variable.
+            int position = agent.explicit().isEmptiedEarly(passed.keys()) ? paths.size() : 0;
+            paths.add(
+                    position, Flag.of(Origin.byDefault("what the variables set"), files.flag(GeneratedFiles.SECRETS)));
+        }
+        List<Flag> flags = builder.build(paths);
 
         // What the user should know about it.
         var advice = new AgentAdvice(agent, user, diagnostics);
@@ -119,7 +131,7 @@ final class AgentPlanner {
                 .plan(data, generated.secrets(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
         Safeguards safeguards = protectionSetup
-                .map(it -> new SafeguardRules(agent, it, identity, Flag.wordsOf(flags), /* derivesFlags= */ true))
+                .map(it -> new SafeguardRules(agent, it, identity, /* derivesFlags= */ true))
                 .map(SafeguardRules::decide)
                 .orElse(Safeguards.NONE);
         List<Flag> deferral = newServer.deferralOfBootstrap(safeguards);
@@ -131,7 +143,6 @@ final class AgentPlanner {
                 Stream.concat(flags.stream(), deferral.stream()).toList(),
                 user,
                 setup.steps(),
-                setup.writer(),
                 execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
@@ -152,7 +163,7 @@ final class AgentPlanner {
     /// Reads the configuration as it will be after the set-up.
     private ConfiguredAgent readDefinition(List<Flag> addressFlags) {
         Path directory = settings.container().configDirectory().value();
-        Optional<String> localJson = new OwnConfiguration(command, settings).localJson();
+        Optional<String> localJson = settings.container().localConfig();
         return new ConfiguredAgent(
                 settings.agent(), ExplicitSettings.read(arguments, addressFlags, directory, localJson));
     }

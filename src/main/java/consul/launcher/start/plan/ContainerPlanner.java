@@ -6,7 +6,6 @@ import consul.launcher.agent.config.ConfigurationText;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.host.container.ConfigWriter;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.GeneratedConfig;
 import consul.launcher.host.container.MissingDirectory;
@@ -51,7 +50,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
         if (agent.role().get() == AgentRole.DEV) {
             return reported(planner.forDevAgent(data.ofConsul()));
         }
-        return reported(planner.forAgent(data.ofConsul(), secrets));
+        return reported(planner.forAgent(data.ofConsul(), secrets, context.generatedFiles(data.directory())));
     }
 
     SetupPlanner.Plan setupForOtherCommand(Privileges user) {
@@ -70,13 +69,11 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
     }
 
     private SetupPlanner planner(Privileges owner, Optional<String> localConfig) {
-        ConfigWriter writer = new OwnConfiguration(command, context.settings()).writer();
-        return new SetupPlanner(context.settings(), context.credentials(), owner, writer, localConfig);
+        return new SetupPlanner(context.settings(), context.credentials(), owner, localConfig);
     }
 
     private SetupPlanner.Plan reported(SetupPlanner.Plan setup) {
         problems.add(LaunchProblem.Kind.DIRECTORY, setup.problems());
-        setup.warnings().forEach(problems.diagnostics()::warn);
         return setup;
     }
 

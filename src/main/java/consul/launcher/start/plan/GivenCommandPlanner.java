@@ -86,7 +86,7 @@ final class GivenCommandPlanner {
                 .plan(data, List.of(), identity)
                 .map(it -> it.withOperatorObstacle(room.obstacle()));
         Safeguards safeguards = protectionSetup
-                .map(it -> new SafeguardRules(agent, it, identity, command.flags(), /* derivesFlags= */ false))
+                .map(it -> new SafeguardRules(agent, it, identity, /* derivesFlags= */ false))
                 .map(SafeguardRules::decide)
                 .orElse(Safeguards.NONE);
         flags.addAll(newServer.deferralOfBootstrap(safeguards));
@@ -129,7 +129,7 @@ final class GivenCommandPlanner {
         ExecCommand execution = ContainerPlanner.execution(user, command.added(), command.given())
                 .followedBy(Flag.wordsOf(flags));
         return new LaunchPlan.Invocation(
-                command.startsAgent(), mode, command.words(), flags, user, setup.steps(), setup.writer(), execution);
+                command.startsAgent(), mode, command.words(), flags, user, setup.steps(), execution);
     }
 
     private void warnOfUnusedVariables() {

@@ -10,7 +10,6 @@ import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.host.container.ConfigWriter;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.metadata.Identity;
@@ -48,7 +47,6 @@ public record LaunchPlan(
     /// @param program the words before the flags: `consul agent`, or the whole command as the user gave it
     /// @param flags the agent's flags; empty if the launcher adds none
     /// @param steps the changes to files and directories before the command runs
-    /// @param writer by which the agent knows its own files in the configuration directory
     public record Invocation(
             boolean startsAgent,
             ContainerSettings.Mode mode,
@@ -56,12 +54,10 @@ public record LaunchPlan(
             List<Flag> flags,
             Privileges privileges,
             List<SetupStep> steps,
-            ConfigWriter writer,
             ExecCommand execution) {
 
         private Invocation with(Map<String, String> variables) {
-            return new Invocation(
-                    startsAgent, mode, program, flags, privileges, steps, writer, execution.with(variables));
+            return new Invocation(startsAgent, mode, program, flags, privileges, steps, execution.with(variables));
         }
     }
 

@@ -13,6 +13,7 @@ import consul.launcher.common.variable.Reading;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.start.context.LauncherContext;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -20,7 +21,8 @@ import java.util.Set;
 
 /// Turns the variables for secrets, ACLs and TLS into Consul's configuration. The user's configuration overrides each
 /// key. A secret with a problem is left out.
-public record SecretsPlanner(LauncherContext context, ConfiguredAgent agent, Diagnostics diagnostics) {
+public record SecretsPlanner(
+        LauncherContext context, ConfiguredAgent agent, GeneratedFiles files, Diagnostics diagnostics) {
 
     public GeneratedConfig plan() {
         GeneratedConfig config = generate();
@@ -57,19 +59,18 @@ public record SecretsPlanner(LauncherContext context, ConfiguredAgent agent, Dia
             new AclPlanner(context.settings(), version, draft).plan();
         }
         if (usesTls) {
-            new TlsPlanner(context, version, draft).plan();
+            new TlsPlanner(context, version, draft, files).plan();
         }
         return config;
     }
 
-    /// The launcher treats an empty value in the user's configuration as unset, and uses the variable. But if Consul
-    /// reads the empty value later, that value wins.
+    /// The launcher treats an empty value in the user's configuration as unset, and uses the variable. But an empty
+    /// value in `local.json`, or in another late file, wins.
     private void reportEmptiedKeys(GeneratedConfig config) {
         Set<Setting> emptied = new LinkedHashSet<>();
         config.keys().forEach(key -> emptied.addAll(agent.explicit().emptied(key)));
         for (Setting setting : emptied) {
-            diagnostics.warn(setting.by() + " is empty, which undoes what the variables set in " + SecretSettings.FILE
-                    + ": remove that key");
+            diagnostics.warn(setting.by() + " is empty, which undoes what the variables set: remove that key");
         }
     }
 

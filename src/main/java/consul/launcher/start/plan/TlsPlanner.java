@@ -16,8 +16,8 @@ import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.start.context.LauncherContext;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
@@ -30,20 +30,19 @@ final class TlsPlanner {
     private final ConfigDraft draft;
     private final CertificateCheck check;
     private final TlsListeners listeners;
-    private final Path directory;
+    private final GeneratedFiles files;
 
     /// Before Consul 1.12 the keys are at the top level, not below `tls`.
     private final boolean hasFlatKeys;
 
-    TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft) {
-        Path config = context.settings().container().configDirectory().value();
+    TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft, GeneratedFiles files) {
         this.draft = draft;
         Diagnostics diagnostics = draft.diagnostics();
         boolean refusesSha1 = !version.isBefore(1, 12);
         this.check = new CertificateCheck(
                 context.clock().instant(), refusesSha1, diagnostics.problems()::add, diagnostics::warn);
         this.listeners = new TlsListeners(context.settings(), version, draft);
-        this.directory = config.toAbsolutePath().resolve(GeneratedConfig.TLS_DIRECTORY);
+        this.files = files;
         this.hasFlatKeys = version.isBefore(1, 12);
     }
 
@@ -170,7 +169,7 @@ final class TlsPlanner {
         draft.config().tlsFiles().add(file);
         draft.set(
                 hasFlatKeys ? key : "tls.defaults." + key,
-                TextNode.valueOf(directory.resolve(fileName).toString()));
+                TextNode.valueOf(files.path(fileName).toString()));
         return Optional.of(file);
     }
 

@@ -1,6 +1,7 @@
 package consul.launcher.watch.catalog;
 
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.text.Names;
 import consul.launcher.common.variable.Problem;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +37,7 @@ record Difference(Kind kind, String id) {
                 .map(Difference::id)
                 .sorted()
                 .toList();
-        Problem detail = describe(first, shortened(ids), seen);
+        Problem detail = describe(first, Names.first(MAX_NAMED_IDS, ids), seen);
         return Optional.of(new Problem(
                 "the catalog doesn't match this agent: the node " + seen.node().name() + " " + detail.what(),
                 detail.remedy() + "; see " + Docs.troubleshooting("a-service-is-missing-or-wont-go-away")));
@@ -70,12 +71,5 @@ record Difference(Kind kind, String id) {
                 (seen.entry().isEmpty() ? "is missing there" : "has no check serfHealth there")
                         + ", as after a name conflict",
                 "restart this agent, and give each task a node name of its own");
-    }
-
-    private static String shortened(List<String> ids) {
-        if (ids.size() <= MAX_NAMED_IDS) {
-            return String.join(", ", ids);
-        }
-        return String.join(", ", ids.subList(0, MAX_NAMED_IDS)) + " and " + (ids.size() - MAX_NAMED_IDS) + " more";
     }
 }

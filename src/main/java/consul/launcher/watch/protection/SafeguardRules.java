@@ -13,16 +13,13 @@ import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.host.metadata.TerminationNotices;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Decides which [Safeguard]s an agent gets in its way of starting. Pure.
 ///
-/// @param arguments what follows `agent` on Consul's command line
 /// @param derivesFlags false for the command `consul agent`
-public record SafeguardRules(
-        ConfiguredAgent agent, ProtectionSetup setup, Identity identity, List<String> arguments, boolean derivesFlags) {
+public record SafeguardRules(ConfiguredAgent agent, ProtectionSetup setup, Identity identity, boolean derivesFlags) {
 
     public Safeguards decide() {
         Map<Safeguard, ProtectionState> states = new EnumMap<>(Safeguard.class);
@@ -71,7 +68,7 @@ public record SafeguardRules(
             case RAFT_LOG_CHECK -> withoutRecovery();
             case TERMINATION_NOTICE -> withoutNotices();
             case CERTIFICATE_RESTART -> withoutOtherServers().or(setup::operatorObstacle);
-            case CHECK_HANDOVER -> withoutConfigDirectory();
+            case CHECK_HANDOVER -> withoutRoomForFlag();
             case STEPS_BEFORE_STOP, CATALOG_CHECK, HANG_RESTART -> Optional.empty();
         };
     }
@@ -109,11 +106,6 @@ public record SafeguardRules(
     private Optional<String> withoutOtherServers() {
         return unless(derivesFlags, "a command that begins with 'consul agent' gets no other servers at a restart")
                 .or(() -> unless(setup.discovery().searchesByTag(), "this client doesn't join by a tag"));
-    }
-
-    private Optional<String> withoutConfigDirectory() {
-        String flag = "-config-dir=" + settings().container().configDirectory().value();
-        return unless(arguments.contains(flag), "Consul doesn't get " + flag);
     }
 
     private Settings settings() {

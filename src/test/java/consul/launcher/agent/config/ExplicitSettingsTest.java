@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +46,26 @@ class ExplicitSettingsTest {
         assertEquals(Optional.empty(), settings.find("-f", "f"));
     }
 
+    @Test
+    void refusesToReadFilesThatTogetherWouldFillTheHeap() throws IOException {
+        for (int file = 0; file < 3; file++) {
+            String prefix = "k" + file + "_";
+            write(
+                    file + ".hcl",
+                    IntStream.range(0, 19_000)
+                            .mapToObj(key -> prefix + key + " = 1\n")
+                            .collect(Collectors.joining()));
+        }
+
+        ExplicitSettings settings = ExplicitSettings.of(List.of("-config-dir", directory.toString()));
+
+        assertEquals(19_000, settings.ofFiles().settings().size());
+        assertEquals(2, settings.unreadable().size());
+    }
+
     /// `local.json` is read in its place between the other files, as it will be when Consul reads it.
     @ParameterizedTest
-    @CsvSource({"own, a own z", "'{\"b\": \"variable\", \"c\": \"variable\"}', a variable z", "'', a - z"})
+    @CsvSource({"own, a own z", "'{\"b\": \"variable\", \"c\": \"variable\"}', a variable z"})
     void readsLocalJsonAsItWillBe(String variable, String expected) throws IOException {
         write("a.json", "{\"a\": \"a\", \"c\": \"a\"}");
         write("local.json", "{\"b\": \"own\", \"c\": \"own\"}");

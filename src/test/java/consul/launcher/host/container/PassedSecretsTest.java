@@ -8,14 +8,13 @@ import static org.junit.jupiter.api.Assertions.fail;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.contract.NeedsRoot;
 import consul.launcher.testkit.RecordedLog;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +57,7 @@ final class PassedSecretsTest {
 
     @Test
     void writesNoKeyThroughALinkInThePlaceOfItsDirectory(@TempDir Path elsewhere) throws IOException {
-        Files.createSymbolicLink(directory.resolve(GeneratedConfig.TLS_DIRECTORY), elsewhere);
+        Files.createSymbolicLink(generated(), elsewhere);
 
         passed(config("token", "old-key")).renew(config("token", "new-key"), log.log());
 
@@ -75,23 +74,23 @@ final class PassedSecretsTest {
 
     @Test
     @NeedsRoot
-    void givesTheKeyAndItsDirectoryToConsulsUserAtTheStart() throws IOException {
-        new PassedSecrets(at(file()), config("token", "key"), Optional.of(CONSUL)).make(_ -> fail(), Assertions::fail);
+    void givesTheKeyButNotItsDirectoryToConsulsUser() throws IOException {
+        var consul = new Privileges.Dropped(CONSUL.uid(), CONSUL.gid(), "/", List.of("su-exec"));
+
+        new PassedSecrets(files(), config("token", "key"), consul).make(_ -> fail());
 
         assertEquals(CONSUL, FileOwner.of(keyFile()));
-        assertEquals(CONSUL, FileOwner.of(keyFile().resolveSibling("")));
+        assertEquals(0, FileOwner.of(generated()).uid());
     }
 
     @Test
     @NeedsRoot
-    void writesNoSecretThroughALinkOfConsulsUser(@TempDir Path ofRoot) throws IOException {
-        Path planted = Files.createSymbolicLink(directory.resolve("config"), ofRoot);
-        CONSUL.chown(planted);
-        var secrets = new PassedSecrets(at(planted.resolve("secrets.json")), gossipKey("old"), Optional.of(CONSUL));
+    void writesNoSecretIntoADirectoryOfAnotherUser() throws IOException {
+        CONSUL.chown(Files.createDirectory(generated()));
 
-        secrets.renew(gossipKey("new"), log.log());
+        passed(gossipKey("old")).renew(gossipKey("new"), log.log());
 
-        assertFalse(Files.exists(ofRoot.resolve("secrets.json")));
+        assertFalse(Files.exists(file()));
         log.assertHas("Consul keeps its old secrets");
     }
 
@@ -100,11 +99,16 @@ final class PassedSecretsTest {
     }
 
     private PassedSecrets passed(GeneratedConfig config) {
-        return new PassedSecrets(at(file()), config, Optional.empty());
+        return new PassedSecrets(files(), config, new Privileges.Kept("a test"));
     }
 
-    private static ConfigFile at(Path path) {
-        return new ConfigFile(path, ConfigWriter.NO_AGENT);
+    private GeneratedFiles files() {
+        return new GeneratedFiles(
+                generated(), Unchecked.io(() -> FileOwner.of(directory)).uid());
+    }
+
+    private Path generated() {
+        return directory.resolve("generated");
     }
 
     private static GeneratedConfig config(String token, String key) {
@@ -115,10 +119,10 @@ final class PassedSecretsTest {
     }
 
     private Path file() {
-        return directory.resolve("secrets.json");
+        return generated().resolve("secrets.json");
     }
 
     private Path keyFile() {
-        return directory.resolve(GeneratedConfig.TLS_DIRECTORY).resolve(GeneratedConfig.KEY);
+        return generated().resolve(GeneratedConfig.KEY);
     }
 }

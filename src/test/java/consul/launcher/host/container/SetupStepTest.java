@@ -15,7 +15,7 @@ final class SetupStepTest {
     void saysThatTheDiskIsFullRatherThanThatPermissionsAreWrong() {
         Path full = Path.of("/dev/full");
         SetupStep step = new SetupStep(
-                SetupStep.Action.WRITE, full, "", true, "make it writable", (_, _) -> Files.write(full, new byte[1]));
+                SetupStep.Action.WRITE, full, "", true, "make it writable", _ -> Files.write(full, new byte[1]));
 
         assertEquals(
                 Optional.of("can't write /dev/full: No space left on device: the disk is full, or its quota is used up:"

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.DocPage;
+import consul.launcher.testkit.Generated;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Subnet;
@@ -72,7 +73,7 @@ final class SecureServerConsulIT {
     @Test
     void servesARotatedCertificateAfterHupOnlyWithItsKey() throws IOException {
         LocalAgent server = start();
-        Path passed = Path.of(server.environment().get("CONSUL_CONFIG_DIR"), "launcher-tls/cert.pem");
+        Path passed = new Generated(server.data()).file("cert.pem");
         String old = Files.readString(passed);
         cluster.consul()
                 .command("tls", "cert", "create", "-server", "-days=5", "-additional-dnsname=rotated")
