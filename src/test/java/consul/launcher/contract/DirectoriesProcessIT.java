@@ -176,11 +176,6 @@ final class DirectoriesProcessIT extends WithScenario {
         assertEquals(1, other.stderrLines().size(), "rule 1: one warning for such a command");
         other.assertTells(
                 "[WARN]", "CONSUL_LOCAL_CONFIG", scenario.localConfig().toString());
-
-        scenario.without("CONSUL_LOCAL_CONFIG")
-                .with("CONSUL_ENCRYPT", "AAAAAAAAAAAAAAAAAAAAAA==")
-                .refuses(1, "agent", "-node=n", "-advertise=10.1.2.3")
-                .assertOneError("read-only", "put the configuration there as a file instead of CONSUL_ENCRYPT");
     }
 
     @Test

@@ -2,20 +2,19 @@ package consul.launcher.testkit;
 
 import static consul.launcher.testkit.Unchecked.io;
 
-import consul.launcher.host.container.GeneratedFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
-/// The [GeneratedFiles] of the agents with one data directory, in whatever mount namespace they were started.
+/// What the launcher generates for the agents with one data directory, in whatever mount namespace they were started.
 public record Generated(Path data) {
 
     private static final Path MEMORY = Path.of("/dev/shm");
 
     public List<Path> directories() {
-        Path own = GeneratedFiles.of(Path.of("/proc"), 0, data, data).directory();
-        String suffix = own.toString().replaceFirst(".*-", "-");
+        String suffix =
+                "-" + Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
         return Unchecked.list(MEMORY).stream()
                 .filter(directory -> directory.toString().endsWith(suffix))
                 .toList();
