@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.LocalCluster.Entrypoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -46,6 +47,31 @@ final class CheckHandoverConsulIT extends WithStandby {
 
         LocalAgent next = handBack(standby);
         assertEquals(expected, statuses(ready(next)), next::logTail);
+    }
+
+    @Test
+    void checksKeepTheirStatusWithConsulAgentAndNoConfigurationDirectory() {
+        prepare("");
+        variables.remove("CONSUL_SNAPSHOT_URL");
+        ready(startServer(1));
+        variables.put("CONSUL_LEAVE", "with-instance");
+        var spec = LocalAgent.Spec.client(instance(CLIENT), subnet.address(CLIENT));
+        List<String> flags = List.of(
+                "-node=client",
+                "-data-dir=" + directory.resolve(spec.id()).resolve("data"),
+                "-bind=" + spec.address(),
+                "-client=" + spec.address(),
+                "-retry-join=" + subnet.address(1));
+        LocalAgent first = ready(cluster.start(Entrypoint.CONSUL_AGENT, spec, variables, flags));
+        register(first, "http", "\"HTTP\": \"http://127.0.0.1:1/\", \"Status\": \"passing\", " + RARELY);
+
+        variables.put("CONSUL_STANDBY", "true");
+        LocalAgent standby = cluster.start(Entrypoint.CONSUL_AGENT, spec, variables, flags);
+        standby.awaitLog("this standby waits");
+        first.stop();
+
+        assertEquals(Map.of("http", "passing"), statuses(ready(standby)), standby::logTail);
+        assertEquals(200, standby.put("/v1/agent/reload", ""));
     }
 
     @Test

@@ -87,8 +87,10 @@ abstract class WithStandby extends WithSnapshots {
     }
 
     static boolean hasCopies(LocalAgent agent) {
-        return Unchecked.list(agent.data().resolve("launcher")).stream()
-                .anyMatch(file -> file.getFileName().toString().startsWith("check-"));
+        Path launcher = agent.data().resolve("launcher");
+        return Files.exists(launcher)
+                && Unchecked.list(launcher).stream()
+                        .anyMatch(file -> file.getFileName().toString().startsWith("check-"));
     }
 
     /// Repeats an application's request until Consul acknowledges it.
