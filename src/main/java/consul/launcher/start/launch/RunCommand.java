@@ -128,7 +128,7 @@ public final class RunCommand {
         // Directories come first, since only one that exists can be locked.
         for (SetupStep step : plan.invocation().steps()) {
             if (step.action() == SetupStep.Action.CREATE_DIRECTORY) {
-                apply(step, plan);
+                apply(step);
             }
         }
         Optional<String> conflict = data.claim();
@@ -142,7 +142,7 @@ public final class RunCommand {
         removeGeneratedFiles(plan);
         for (SetupStep step : plan.invocation().steps()) {
             if (step.action() != SetupStep.Action.CREATE_DIRECTORY) {
-                apply(step, plan);
+                apply(step);
             }
         }
         new CheckHandover(plan, context).finish();
@@ -150,7 +150,7 @@ public final class RunCommand {
         return true;
     }
 
-    private void apply(SetupStep step, LaunchPlan plan) {
+    private void apply(SetupStep step) {
         Optional<Problem> problem = step.apply(context.runner(), log::warn);
         if (problem.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, problem.get().line());
