@@ -56,7 +56,7 @@ final class HelpCommand implements Callable<Integer> {
             topic = topic.getSubcommands().getOrDefault(name, topic);
         }
         CommandParser.fitHelp(topic, Terminal.of(context));
-        return context.print(topic.getUsageMessage());
+        return context.printLaidOut(topic.getUsageMessage());
     }
 
     /// Suggests the command that is most like a misspelt one; an empty string if none is similar.

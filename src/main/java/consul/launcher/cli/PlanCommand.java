@@ -1,10 +1,10 @@
 package consul.launcher.cli;
 
-import consul.launcher.agent.command.SecretMasker;
+import consul.launcher.agent.command.MaskedFlags;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.cli.terminal.JsonText;
 import consul.launcher.cli.terminal.Terminal;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
@@ -55,7 +55,7 @@ record PlanCommand(LauncherContext context) {
         Optional<LaunchPlanResult> running = arguments.isEmpty() ? planRunningAgent(planner) : Optional.empty();
         LaunchPlan plan = running.orElseGet(() -> planner.plan(arguments)).orThrow();
         LaunchException.throwIfAny(plan.faults(), plan.diagnostics().warnings());
-        return context.print(format.apply(plan));
+        return context.printLaidOut(format.apply(plan));
     }
 
     /// Empty if there is no such agent, or if the caller can't stand in for it, as another user or on its host. The
@@ -88,11 +88,11 @@ record PlanCommand(LauncherContext context) {
                 "user", user(invocation.privileges()),
                 "environment", invocation.execution().environment(),
                 "files", invocation.steps().stream().map(PlanCommand::file).toList(),
-                "flags", SecretMasker.flagsForPrograms(invocation.flags()),
+                "flags", MaskedFlags.forPrograms(invocation.flags()),
                 "protections", plan.protections().map(JsonText::protections).orElse(Map.of()),
                 "missing_safeguards", plan.membership().safeguards().missing(),
-                "warnings", plan.warnings().stream().map(UrlMasker::inText).toList(),
-                "notes", plan.notes().stream().map(UrlMasker::inText).toList()));
+                "warnings", plan.warnings(),
+                "notes", plan.notes()));
     }
 
     private static Object user(Privileges privileges) {

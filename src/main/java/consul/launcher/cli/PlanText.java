@@ -1,11 +1,11 @@
 package consul.launcher.cli;
 
-import consul.launcher.agent.command.SecretMasker;
+import consul.launcher.agent.command.MaskedFlags;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
@@ -36,10 +36,11 @@ record PlanText(Terminal terminal) {
         LaunchPlan.Invocation invocation = plan.invocation();
         List<String> steps =
                 invocation.steps().stream().map(SetupStep::description).toList();
-        return fact("command", plan.shownProgram())
+        Row command = terminal.row().cell("command", NAME_WIDTH, Tone.HEADING);
+        return command.cell(plan.shownProgram(), 0, Tone.PLAIN).end()
                 + fact("user", user(invocation.privileges()))
                 + fact("mode", invocation.mode().name().toLowerCase(Locale.ROOT))
-                + flags(SecretMasker.flags(invocation.flags()))
+                + flags(MaskedFlags.of(invocation.flags()))
                 + list("before the start", Tone.HEADING, steps)
                 + list("warnings", Tone.WARNING, plan.warnings())
                 + list("notes", Tone.HEADING, plan.notes())
@@ -75,7 +76,7 @@ record PlanText(Terminal terminal) {
         }
         int longest = Math.min(MAX_FLAG_WIDTH, terminal.width() - MIN_ORIGIN_WIDTH - 2 * GAP);
         int width = Row.widthOf(flags.stream()
-                .map(flag -> LaunchPlan.shown(flag.words()))
+                .map(flag -> ShellWords.command(flag.words()))
                 .filter(shown -> shown.length() <= longest)
                 .toList());
         String heading =
@@ -85,7 +86,7 @@ record PlanText(Terminal terminal) {
 
     /// On a terminal, the origin of a flag that is wider than its column stands on the next line.
     private String flag(Flag flag, int width) {
-        String shown = LaunchPlan.shown(flag.words());
+        String shown = ShellWords.command(flag.words());
         String origin = flag.origin().describe();
         Tone tone = flag.origin().kind() == Origin.Kind.DEFAULT ? Tone.FAINT : Tone.PLAIN;
         if (shown.length() <= width || terminal.isPipe()) {
@@ -109,7 +110,7 @@ record PlanText(Terminal terminal) {
     /// A bullet shows where a wrapped item begins.
     private String item(String text) {
         Row row = terminal.isPipe() ? indented() : indented().cell("•", 0, Tone.PLAIN);
-        return row.text(UrlMasker.inText(text), Tone.PLAIN);
+        return row.text(text, Tone.PLAIN);
     }
 
     /// A pipe gets no columns, since scripts match phrases such as `recovery on`.
@@ -127,7 +128,7 @@ record PlanText(Terminal terminal) {
             rows.add(indented()
                     .cell(name, nameWidth, tone.ofRow())
                     .cell(state.kind().label(), kindWidth, tone)
-                    .text(UrlMasker.inText(state.explained().text()), tone.ofRow()));
+                    .text(state.explained().text(), tone.ofRow()));
         });
         return section(title, Tone.HEADING, rows);
     }

@@ -27,7 +27,7 @@ final class VersionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return context.print("consul-launcher " + Product.version() + "\n" + consulVersion() + "\n");
+        return context.print("consul-launcher " + Product.version(), consulVersion());
     }
 
     private String consulVersion() {

@@ -1,7 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.data.DataFiles;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.host.container.DataDirectoryLock;
@@ -50,7 +50,7 @@ public final class ReadyFile {
     public static ReadyFile of(Settings settings, InstantSource clock) {
         String address =
                 settings.environment().get(Variables.CONSUL_HTTP_ADDR.name()).orElse("");
-        return new ReadyFile(settings.container().dataDirectory().value(), UrlMasker.of(address), clock);
+        return new ReadyFile(settings.container().dataDirectory().value(), SecretMasker.url(address), clock);
     }
 
     /// A file that is never written, for an agent that health checks don't ask about.

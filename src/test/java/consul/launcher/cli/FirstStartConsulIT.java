@@ -220,16 +220,16 @@ final class FirstStartConsulIT {
     void warnsOfACriticalCheckAndOfMaintenanceMode() {
         LocalAgent server = server(11, Map.of());
         cluster.awaitFormed();
-        String check = "{\"HTTP\": \"http://" + subnet.address(99) + ":1/?token=s3cret\", \"Interval\": \"1s\"}";
+        String check = "{\"HTTP\": \"http://" + subnet.address(99) + ":1/s3cret?token=s3cret\", \"Interval\": \"1s\"}";
         server.put("/v1/agent/service/register", "{\"Name\": \"web\", \"Check\": " + check + "}");
         server.put("/v1/agent/service/register", "{\"Name\": \"api\"}");
-        server.put("/v1/agent/service/maintenance/api?enable=true&reason=upgrade", "");
+        server.put("/v1/agent/service/maintenance/api?enable=true&reason=s3cret", "");
 
         awaitDoctor(server, "lookups miss the service web, since its check service:web is critical");
         String said = cluster.ask(server, "doctor").exits(0).stdout();
 
         assertTrue(said.contains("connection refused"), said);
-        assertTrue(said.contains("service api, since its maintenance mode is on: \"upgrade\""), said);
+        assertTrue(said.contains("service api, since its maintenance mode is on"), said);
         assertFalse(said.contains("s3cret"), said);
     }
 

@@ -3,6 +3,7 @@ package consul.launcher.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -94,9 +95,11 @@ record PlannedAgent(Settings settings, LaunchPlanResult result, List<Object> ofF
         return this;
     }
 
-    /// Shows that one message has all these parts.
+    /// Shows that one message has all these parts on the screen.
     PlannedAgent says(String... parts) {
-        boolean found = messages().stream().anyMatch(line -> Stream.of(parts).allMatch(line::contains));
+        boolean found = messages().stream()
+                .map(ScreenText::line)
+                .anyMatch(line -> Stream.of(parts).allMatch(line::contains));
         assertTrue(found, () -> List.of(parts) + " is not in " + messages());
         return this;
     }

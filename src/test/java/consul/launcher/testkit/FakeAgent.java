@@ -2,6 +2,7 @@ package consul.launcher.testkit;
 
 import static consul.launcher.testkit.MockServers.reply;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
@@ -234,13 +235,13 @@ public final class FakeAgent implements AutoCloseable {
 
     private static String pairs(Map<String, String> values) {
         return values.entrySet().stream()
-                .map(pair -> "\"" + pair.getKey() + "\": \"" + pair.getValue() + "\"")
+                .map(pair -> "\"" + pair.getKey() + "\": " + new TextNode(pair.getValue()))
                 .collect(Collectors.joining(", "));
     }
 
     private String member(Member member) {
         String tags = pairs(member.tags());
-        return "{\"Name\": \"" + member.name() + "\", \"Addr\": \"" + member.address() + "\", \"Port\": "
+        return "{\"Name\": " + new TextNode(member.name()) + ", \"Addr\": \"" + member.address() + "\", \"Port\": "
                 + member.port() + ", \"Status\": "
                 + List.of(Member.Status.values()).indexOf(member.status()) + ", \"Tags\": {" + tags + "}}";
     }

@@ -29,11 +29,11 @@ public record AgentLog(ConsulClient agent) {
         /// The search of a cloud auto-join.
         DISCOVERY,
         GOSSIP,
-        /// A request to a server.
+        /// The agent's own request to a server.
         SERVER,
-        /// A health check, or the pool of all datacenters' servers.
-        UNRELATED,
-        OTHER
+        RAFT,
+        /// Anything else. It may quote an application's health check or request, and so must not be shown.
+        UNRELATED
     }
 
     /// @param text the message, with the entry's server and error if it has them
@@ -64,9 +64,13 @@ public record AgentLog(ConsulClient agent) {
                 return Subject.DISCOVERY;
             }
             if (json.has("server") && json.has("error")) {
-                return Subject.SERVER;
+                // A client forwards the applications' requests too.
+                return json.path("method").asText("Status.").startsWith("Status.") ? Subject.SERVER : Subject.UNRELATED;
             }
-            return module.endsWith(".memberlist.lan") ? Subject.GOSSIP : Subject.OTHER;
+            if (module.endsWith(".raft")) {
+                return Subject.RAFT;
+            }
+            return module.endsWith(".memberlist.lan") ? Subject.GOSSIP : Subject.UNRELATED;
         }
     }
 

@@ -11,6 +11,7 @@ import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.json.JsonList;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.SecuritySettings;
@@ -33,7 +34,6 @@ import okhttp3.Response;
 final class AgentTransport {
 
     static final int MAX_DOCUMENT_BYTES = 4 * 1024 * 1024;
-    private static final int MAX_ERROR_CHARACTERS = 200;
 
     /// A JVM's first handshake can take longer than callers wait for a plain answer.
     private static final Duration SHORTEST_TLS_TIMEOUT = Duration.ofSeconds(1);
@@ -252,11 +252,7 @@ final class AgentTransport {
             String why = "no answer from a server within limits.rpc_client_timeout: " + ApiAnswer.RPC_TIMED_OUT;
             return new Unreachable<>(why, /* sent= */ true);
         }
-        String text = body.strip();
-        if (text.length() > MAX_ERROR_CHARACTERS) {
-            text = text.substring(0, MAX_ERROR_CHARACTERS) + "…";
-        }
-        return new Refused<>(status, text);
+        return new Refused<>(status, ScreenText.shortened(body));
     }
 
     private <T> ApiAnswer<T> unreachable(IOException error) {
@@ -267,7 +263,9 @@ final class AgentTransport {
                 cause += " (a client with CONSUL_TLS_CA opens its API only when a server has signed its certificate)";
             }
         }
-        String why = ResourceLimits.describe(error).orElse("no answer from " + address() + ": " + cause);
+        boolean isTooLong = error instanceof HttpException http && http.kind() == HttpException.Kind.TOO_LONG;
+        String answer = isTooLong ? "too long an answer" : "no answer";
+        String why = ResourceLimits.describe(error).orElse(answer + " from " + address() + ": " + cause);
         boolean sent = error instanceof HttpException http && http.isSent();
         // An agent that takes a request still listens there, and a search would read files on a disk that may stall.
         if (!sent) {

@@ -1,6 +1,7 @@
 package consul.launcher.agent.api;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// The outcome of a request to an agent's API.
@@ -13,6 +14,9 @@ public sealed interface ApiAnswer<T> {
 
     /// Consul's words when it has waited for a server for `limits.rpc_client_timeout`.
     String RPC_TIMED_OUT = "i/o deadline reached";
+
+    /// The statuses that Consul or the launcher explains. Any other may bring another program's page and secrets.
+    Set<Integer> EXPLAINED = Set.of(200, 400, 413, 429, 500, 503, 507);
 
     record Ok<T>(T value) implements ApiAnswer<T> {}
 
@@ -104,7 +108,7 @@ public sealed interface ApiAnswer<T> {
                 restriction
                         .map(it -> it.cause() + ": " + it.remedy())
                         .orElse("permission denied: the token needs " + rule);
-            case Refused(int status, String text) -> "HTTP " + status + " " + text;
+            case Refused(int status, String text) -> "HTTP " + status + (EXPLAINED.contains(status) ? " " + text : "");
         };
     }
 }

@@ -22,8 +22,8 @@ public record CriticalChecks(List<Check> checks, boolean isFiltered) {
     private static final Set<String> OF_LAUNCHER = Set.of(SnapshotService.SERVICE, RestoreService.SERVICE);
 
     /// @param serviceId an empty string for a check of the node, which counts for all its services
-    /// @param notes for maintenance mode, its reason
-    public record Check(String id, String serviceId, String output, String notes) {
+    /// @param output never to be shown: it has the check's URL, and whatever the application has answered
+    public record Check(String id, String serviceId, String output) {
 
         /// Consul implements maintenance mode as a check.
         public boolean isMaintenance() {
@@ -44,11 +44,7 @@ public record CriticalChecks(List<Check> checks, boolean isFiltered) {
     private static CriticalChecks of(Response response) throws IOException, JsonException {
         List<Check> checks = new ArrayList<>();
         for (JsonNode json : Json.parse(Http.text(response, AgentTransport.MAX_DOCUMENT_BYTES))) {
-            checks.add(new Check(
-                    Json.text(json, "CheckID"),
-                    Json.text(json, "ServiceID"),
-                    Json.text(json, "Output"),
-                    Json.text(json, "Notes")));
+            checks.add(new Check(Json.text(json, "CheckID"), Json.text(json, "ServiceID"), Json.text(json, "Output")));
         }
         checks.removeIf(check -> OF_LAUNCHER.contains(check.serviceId()));
         return new CriticalChecks(checks, Boolean.parseBoolean(response.header(CatalogClient.FILTERED)));

@@ -3,7 +3,6 @@ package consul.launcher.agent.api;
 import static consul.launcher.agent.api.ApiRequest.get;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.common.log.UrlMasker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +77,7 @@ public record RestoreService(ConsulClient agent) {
         return read("/v1/health/service/" + SnapshotService.SERVICE + "?leader").toOptional().orElse(List.of()).stream()
                 .flatMap(entry -> entry.path("Checks").valueStream())
                 .filter(check -> check.path("CheckID").asText().equals(SnapshotService.SERVICE))
-                .map(check -> UrlMasker.inText(check.path("Notes").asText()))
+                .map(check -> check.path("Notes").asText())
                 .findFirst();
     }
 

@@ -1,7 +1,7 @@
 package consul.launcher.agent.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ public final class SnapshotService {
 
     /// As [#registerWithLatestDueTime], and also stores why the snapshot round has failed, for the other servers.
     public ApiAnswer<String> showFailure(String cause) {
-        String ascii = UrlMasker.inText(cause).replaceAll("[^ -~]", "?");
+        String ascii = SecretMasker.urlsIn(cause).replaceAll("[^ -~]", "?");
         String shortened = ascii.substring(0, Math.min(ascii.length(), MAX_META_BYTES));
         return overdueAt()
                 .then(overdue -> register(overdue, cause, Map.of(OVERDUE, overdue.toString(), FAILURE, shortened)));

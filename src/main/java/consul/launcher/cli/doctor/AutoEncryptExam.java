@@ -2,7 +2,6 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.command.ForeignText;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.log.Docs;
@@ -78,13 +77,13 @@ record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
 
     private Finding ask(String host) {
         int port = client.port("server", 8300);
-        String place = ForeignText.ofName(Member.hostAndPort(host, port));
+        String place = Member.hostAndPort(host, port);
         ServedCertificate served = ServedCertificate.at(host, port);
         if (served.connectionFailure().isPresent()) {
             return new Finding(
                     Kind.UNREACHABLE,
                     "and no server can be reached: " + place + ": "
-                            + ForeignText.of(served.connectionFailure().get()),
+                            + served.connectionFailure().get(),
                     "check that address, that a server runs there, and that TCP " + port + " is open");
         }
         // Since Consul 1.14, a server without a certificate of its own shows the one that it makes for cluster peering.
@@ -105,7 +104,7 @@ record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
         String prefix = "server." + client.datacenter() + ".";
         List<String> names = served.serverNames();
         if (!names.isEmpty() && names.stream().noneMatch(name -> name.startsWith(prefix))) {
-            String datacenter = ForeignText.ofName(names.getFirst().split("\\.", -1)[1]);
+            String datacenter = names.getFirst().split("\\.", -1)[1];
             return new Finding(
                     Kind.DIFFERS,
                     "but it is in datacenter " + client.datacenter() + ", and the server at " + place

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Has `consul validate` check the syntax, keys and types of an agent's files. Later checks don't count: it takes
@@ -27,8 +28,8 @@ import java.util.regex.Pattern;
 final class ConfigurationExam {
 
     private static final String FAILED = "Config validation failed: ";
-    private static final String HIDDEN = "***";
     private static final String STDIN = "/dev/stdin";
+    private static final int MOST_PARTS = 10;
 
     /// The heap of `consul validate` (16 MiB in 1.23), and the code of Consul and the JVMs, which must stay in the
     /// page cache for the agent to answer in time.
@@ -40,16 +41,13 @@ final class ConfigurationExam {
     /// For a task's limit, whose use can't be seen: a small server, the launcher, the operator and `doctor`.
     private static final long ASSUMED_USE_MIB = 128;
 
-    /// The places where Consul's parsers quote a file.
-    private static final Pattern QUOTED = Pattern.compile("""
-            (?xs)
-              (?<=value:\\ ) .*                                 # a value of a wrong type
-            | (?<=Unknown\\ token:\\ ) .*                        # a value without quotes
-            | (?<=key\\ ') .* (?='\\ expected\\ start)            # a line without =
-            | (?<=parsing\\ ) ".*"                              # a value that looks like a number
-            | \\p{XDigit}{8} (-\\p{XDigit}{4,12}){4}              # a token in the place of a key
-            | [\\p{Alnum}/+]{22,}                               # a gossip key in the place of a key
-            """);
+    /// The name of a key. A word with digits or other signs may be a secret in the place of a key.
+    private static final String KEY = "(?:[A-Za-z_.\\[\\]-]|(?<=\\[)[0-9]{1,3}){1,80}+";
+
+    /// The parts of Consul's message that are shown. The rest may quote the file.
+    private static final Pattern KNOWN = Pattern.compile("At [0-9]{1,9}:[0-9]{1,9}|Unknown token|illegal char"
+            + "|literal not terminated|value out of range|expected (?:closing RBRACE|start of object|comma or list end)"
+            + "|'" + KEY + "' expected (?:type '\\w{1,9}'|a map)|invalid config key(?: " + KEY + "(?!\\S))?");
 
     /// @param obstacle why some of the configuration is unchecked
     record Findings(List<Problem> refused, Optional<String> obstacle) {}
@@ -152,10 +150,14 @@ final class ConfigurationExam {
 
     private static Problem refusal(String file, String reason) {
         String source = file.equals(STDIN) ? Variables.CONSUL_LOCAL_CONFIG.name() : file;
-        String masked = QUOTED.matcher(reason.strip()).replaceAll(HIDDEN);
+        List<String> known = KNOWN.matcher(reason)
+                .results()
+                .map(MatchResult::group)
+                .limit(MOST_PARTS)
+                .toList();
         return new Problem(
-                "Consul refuses " + source + ": " + masked,
-                "correct it before the agent's next start or reload, and check again");
+                "Consul refuses " + source + (known.isEmpty() ? "" : ": " + String.join(", ", known)),
+                "correct it before the agent's next start or reload. 'consul validate' gives the whole message");
     }
 
     /// Under a tight limit the kernel kills nothing, but drops the agent's code from the page cache.

@@ -3,14 +3,13 @@ package consul.launcher.cli.doctor;
 import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
-import consul.launcher.common.log.UrlMasker;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LauncherContext;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The output of `doctor`: one row for each finding, printed at once, and then a verdict. Secrets in URLs are masked.
+/// The output of `doctor`: one row for each finding, printed at once, and then a verdict.
 final class DoctorReport {
 
     private static final int TOPIC_WIDTH = 12;
@@ -114,15 +113,11 @@ final class DoctorReport {
 
     private void printVerdict(String text, Tone tone) {
         String gap = isPipe() ? "" : "\n";
-        context.print(gap + terminal.row().cell("verdict:", 0, tone).text(text, tone));
+        context.printLaidOut(gap + terminal.row().cell("verdict:", 0, tone).text(text, tone));
     }
 
     private void print(String topic, String state, Tone tone, String seen, String remedy) {
         Row row = terminal.row().cell(topic, TOPIC_WIDTH, tone.ofRow()).cell(state, STATE_WIDTH, tone);
-        context.print(remedy.isEmpty() ? row.text(shown(seen), tone.ofRow()) : row.finding(shown(seen), shown(remedy)));
-    }
-
-    private static String shown(String text) {
-        return UrlMasker.inText(text).replaceAll("\\s+", " ").replaceAll("\\p{Cc}", "");
+        context.printLaidOut(remedy.isEmpty() ? row.text(seen, tone.ofRow()) : row.finding(seen, remedy));
     }
 }

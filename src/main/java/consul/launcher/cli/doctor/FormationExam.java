@@ -5,7 +5,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.command.ForeignText;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.formation.FormationCause;
@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Says why an agent has never had a leader: by the [BootstrapReport], by the [FormationRule], and in Consul's own
 /// words.
@@ -177,7 +178,7 @@ final class FormationExam {
             case SERVER -> !CONSEQUENCE.matcher(entry.text()).find();
             // The launcher searches by a tag too, and other rows report on both searches.
             case DISCOVERY -> !found.joinsByTag();
-            case OTHER -> found.servers().stream().map(Member::raftAddress).anyMatch(entry.text()::contains);
+            case RAFT -> found.servers().stream().map(Member::raftAddress).anyMatch(entry.text()::contains);
             case UNRELATED -> false;
         };
     }
@@ -200,13 +201,11 @@ final class FormationExam {
     }
 
     private static Problem withReason(Problem problem, String reason) {
-        return new Problem(problem.what() + "; Consul says \"" + ForeignText.of(reason) + "\"", problem.remedy());
+        return new Problem(problem.what() + "; Consul says \"" + ScreenText.reason(reason) + "\"", problem.remedy());
     }
 
     private static String places(FormationFacts found) {
-        List<String> addresses =
-                found.servers().stream().map(Member::raftAddress).sorted().toList();
-        return ForeignText.ofName(String.join(", ", addresses));
+        return found.servers().stream().map(Member::raftAddress).sorted().collect(Collectors.joining(", "));
     }
 
     /// A client that its servers refuse takes long to answer.

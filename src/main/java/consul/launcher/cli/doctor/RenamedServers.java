@@ -1,6 +1,7 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.Member;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.variable.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,11 +25,11 @@ final class RenamedServers {
         for (Member member : members) {
             String currentName = aliveNames.get(member.id().orElse(""));
             if (currentName != null && member.isServer() && !member.isLiveServer()) {
+                String prune = ShellWords.command("consul", "force-leave", "-prune", "--", member.name());
                 problems.add(new Problem(
                         currentName + " is still listed under its former name " + member.name()
                                 + ", so it can lose its vote",
-                        "run 'consul force-leave -prune " + member.name()
-                                + "', and stop no server until all are voters"));
+                        "stop no server until all are voters, and run: " + prune));
             }
         }
         return problems;

@@ -2,8 +2,8 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.http.TcpProbe;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.text.IpAddress;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationFacts;
@@ -92,10 +92,10 @@ record SelfJoin(List<String> running) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
-                alone.what() + ". Other servers run at " + ForeignText.ofName(String.join(", ", running))
+                alone.what() + ". Other servers run at " + String.join(", ", running)
                         + ", but it has joined only itself, which ends Consul's retries",
                 "look for the reason, such as another gossip key or the same node id, in the logs of both sides, at the"
-                        + " time when the later one started. Without ACLs, 'consul join " + running.getFirst()
-                        + "' prints it here"));
+                        + " time when the later one started. Without ACLs, this prints it here: "
+                        + ShellWords.command("consul", "join", running.getFirst())));
     }
 }

@@ -91,7 +91,7 @@ public final class HealthCommand implements Callable<Integer> {
     }
 
     private int fail(String problem) {
-        context.print(problem + "\n");
+        context.print(problem);
         return LaunchException.FAILED;
     }
 }

@@ -3,7 +3,6 @@ package consul.launcher.cli.health;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RestoreService;
-import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
@@ -48,7 +47,7 @@ public final class ReadyCommand implements Callable<Integer> {
         if (problem.isEmpty()) {
             return 0;
         }
-        context.print("not ready: " + problem.get() + "\n");
+        context.print("not ready: " + problem.get());
         return LaunchException.FAILED;
     }
 
@@ -73,7 +72,6 @@ public final class ReadyCommand implements Callable<Integer> {
     private static String stateOfRestore(ConsulClient agent) {
         return new RestoreService(agent)
                 .findObstacle()
-                .map(ForeignText::ofMessage)
                 .orElse("if this lasts, run 'consul-launcher recovery status' on the leader");
     }
 

@@ -9,6 +9,7 @@ import consul.launcher.cli.snapshot.SnapshotAge;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.RecoveryMode;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -72,7 +74,7 @@ final class RecoveryConsole {
             boolean isWatched = whyUnwatched().isEmpty();
             boolean makesPlans = isWatched
                     && (report.isPresent() || context.settings().recovery().mode() != RecoveryMode.OFF);
-            outage.ifPresent(answers -> context.print(withoutLeader(survey.in(answers), report, makesPlans)));
+            outage.ifPresent(answers -> context.printLaidOut(withoutLeader(survey.in(answers), report, makesPlans)));
             print(report.isEmpty() && isWatched ? withoutReport(leader, makesPlans) : describe(report));
             return print("\n" + status.directory(text::peersFile) + snapshots());
         });
@@ -243,13 +245,13 @@ final class RecoveryConsole {
         if (newest.isEmpty()) {
             return "";
         }
-        String line = "snapshots       " + newest.get() + "\n";
+        String line = "snapshots       " + newest.get();
         String trouble = age.trouble();
-        return line.contains(trouble) ? line : line + "                " + trouble + "\n";
+        return ScreenText.lines(line.contains(trouble) ? List.of(line) : List.of(line, "                " + trouble));
     }
 
     private int print(String lines) {
-        return context.print(text.wrapped(lines));
+        return context.printLaidOut(text.wrapped(lines));
     }
 
     private int inDataDirectory(Work work) {

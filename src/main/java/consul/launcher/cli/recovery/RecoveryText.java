@@ -5,6 +5,7 @@ import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.recovery.OutageReport;
 import consul.launcher.operator.task.Decision;
@@ -99,9 +100,11 @@ record RecoveryText(Terminal terminal) {
         return areVotersMissing ? MissingVoters.FIRST_STEP + ". If they are gone for good, " + step : step;
     }
 
-    /// Fits lines to the terminal. A pipe gets them unchanged.
+    /// Fits lines to the terminal. A pipe gets no line break of ours.
     String wrapped(String lines) {
-        return terminal.isPipe() ? lines : lines.lines().map(this::wrappedLine).collect(Collectors.joining());
+        return terminal.isPipe()
+                ? ScreenText.lines(lines.lines().toList())
+                : lines.lines().map(this::wrappedLine).collect(Collectors.joining());
     }
 
     private String wrappedLine(String line) {

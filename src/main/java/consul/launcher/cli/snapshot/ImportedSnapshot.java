@@ -1,14 +1,12 @@
 package consul.launcher.cli.snapshot;
 
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.common.settings.SnapshotSettings.Location;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.start.context.LaunchException;
-import consul.launcher.start.plan.LaunchPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /// A snapshot without a [SnapshotName], such as a file from `consul snapshot save`. The launcher reads the time, the
@@ -24,8 +22,8 @@ final class ImportedSnapshot {
     static void refuse(String name, String command, SnapshotSettings settings) {
         Optional<Path> file = file(name, "consul snapshot " + command, settings);
         if (file.isPresent()) {
-            String instead = LaunchPlan.shown(
-                    List.of("consul", "snapshot", command, file.get().toString()));
+            String instead = ShellWords.command(
+                    "consul", "snapshot", command, file.get().toAbsolutePath().toString());
             throw new LaunchException(
                     LaunchException.FAILED,
                     name + " is a file, not a name from consul-launcher snapshot list; run: " + instead);
@@ -43,7 +41,7 @@ final class ImportedSnapshot {
         if (file.isEmpty()) {
             throw new LaunchException(
                     LaunchException.FAILED,
-                    "there is no snapshot " + UrlMasker.inText(name)
+                    "there is no snapshot " + name
                             + ": consul-launcher snapshot list shows those that the launcher took;"
                             + " if it is a file elsewhere, copy it here and run: " + command + " FILE");
         }

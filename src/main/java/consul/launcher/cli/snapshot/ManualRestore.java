@@ -2,9 +2,7 @@ package consul.launcher.cli.snapshot;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.command.ForeignText;
 import consul.launcher.cli.terminal.Confirmation;
-import consul.launcher.common.log.UrlMasker;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.ConfigReplication;
@@ -34,12 +32,14 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
         try (SnapshotAccess.LocalCopy copy = access.newLocalCopy();
                 SnapshotAccess.LocalCopy changed = access.newLocalCopy()) {
             SnapshotArchive archive = access.fetch(snapshot, copy);
-            context.print(
+            context.printLaidOut(
                     SnapshotText.details(snapshot, archive, context.clock().instant()));
-            context.print("\nIt replaces the whole state of datacenter " + datacenter + ", by the agent at "
-                    + agent.address() + ". What was written since is lost.\n");
+            context.print(
+                    "",
+                    "It replaces the whole state of datacenter " + datacenter + ", by the agent at " + agent.address()
+                            + ". What was written since is lost.");
             if (content == Content.PREPARED) {
-                context.print("Every session ends, and with it every lock.\n");
+                context.print("Every session ends, and with it every lock.");
             }
             boolean ownsStore = announceOwner(agent);
             // Before the question, so that the user sees the warnings in time.
@@ -68,11 +68,11 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
                 prepared.raisedIndex().ifPresent(indexes()::noteRestore);
             } else {
                 context.print("This cluster saves nothing in that store. Only if the store's cluster is lost, "
-                        + access.ownership(agent).handOver() + ".\n");
+                        + access.ownership(agent).handOver() + ".");
             }
-            context.print(prepared.changes() + "\n");
+            context.print(prepared.changes());
         }
-        context.print("restored " + snapshot.name() + "\n");
+        context.print("restored " + snapshot.name());
         new ConfigReplication(agent, context.log()).adviseRestart();
     }
 
@@ -84,13 +84,12 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
                 return true;
             }
             whose = StoreOwner.read(access.store())
-                    .map(owner ->
-                            "is another cluster's, with the servers " + ForeignText.ofName(owner.describeServers()))
+                    .map(owner -> "is another cluster's, with the servers " + owner.describeServers())
                     .orElse("may be another cluster's");
         } catch (SnapshotException e) {
             whose = "may be another cluster's";
         }
-        context.print("The snapshot " + whose + ". Its ACL tokens and its certificate authority come along.\n");
+        context.print("The snapshot " + whose + ". Its ACL tokens and its certificate authority come along.");
         return false;
     }
 
@@ -105,9 +104,9 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
 
     private void saveOrConfirmAgain(UndoCopy undo, long restoredBytes, boolean mayWrite, String datacenter) {
         try {
-            context.print(mayWrite ? undo.saveInStore(restoredBytes) : undo.saveLocally(restoredBytes));
+            context.printLaidOut(mayWrite ? undo.saveInStore(restoredBytes) : undo.saveLocally(restoredBytes));
         } catch (SnapshotException e) {
-            context.print("The present state can't be saved: " + UrlMasker.inText(e.getMessage()) + "\n");
+            context.print("The present state can't be saved: " + e.getMessage());
             confirm("The restore then can't be undone. Type the datacenter's name again to go on: ", datacenter);
         }
     }

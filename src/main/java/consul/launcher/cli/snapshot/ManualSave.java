@@ -23,7 +23,7 @@ record ManualSave(LauncherContext context, SnapshotAccess access) {
         SnapshotSaver saver = access.saver(agent, progress);
         StoredSnapshot saved = saver.save();
         progress.clear();
-        context.print("saved " + saved.name() + ", " + SnapshotText.bytes(saved.size()) + "\n");
+        context.print("saved " + saved.name() + ", " + SnapshotText.bytes(saved.size()));
 
         all.addFirst(saved);
         deleteExpired(saver, all, saved.name().datacenter());
@@ -33,7 +33,7 @@ record ManualSave(LauncherContext context, SnapshotAccess access) {
     private void deleteExpired(SnapshotSaver saver, List<StoredSnapshot> all, String datacenter) {
         try {
             for (StoredSnapshot expired : saver.expire(all, datacenter)) {
-                context.print("deleted " + expired.name() + ", which is expired\n");
+                context.print("deleted " + expired.name() + ", which is expired");
             }
         } catch (SnapshotException e) {
             context.log().warn("expired snapshots are kept: " + e.getMessage());

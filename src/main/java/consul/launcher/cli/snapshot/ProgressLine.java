@@ -32,12 +32,12 @@ final class ProgressLine implements TransferProgress {
         shownStep = step;
         shownAtNanos = now;
         String amount = bytes > 0 ? ", " + SnapshotText.bytes(bytes) : "";
-        context.print(CLEAR + step + amount + " …");
+        context.printLaidOut(CLEAR + step + amount + " …");
     }
 
     void clear() {
         if (terminal) {
-            context.print(CLEAR);
+            context.printLaidOut(CLEAR);
         }
     }
 }

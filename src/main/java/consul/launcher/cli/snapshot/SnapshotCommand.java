@@ -53,7 +53,7 @@ public record SnapshotCommand(LauncherContext context) {
         } else if (all.isEmpty()) {
             context.log().info("there is no snapshot");
         } else {
-            context.print(SnapshotText.list(all, context.clock().instant()));
+            context.printLaidOut(SnapshotText.list(all, context.clock().instant()));
         }
     }
 
@@ -68,9 +68,9 @@ public record SnapshotCommand(LauncherContext context) {
         try (SnapshotAccess.LocalCopy copy = access.newLocalCopy()) {
             SnapshotArchive archive = access.fetch(snapshot, copy);
             if (format.json) {
-                context.print(SnapshotJson.details(snapshot, archive));
+                context.printLaidOut(SnapshotJson.details(snapshot, archive));
             } else {
-                context.print(
+                context.printLaidOut(
                         SnapshotText.details(snapshot, archive, context.clock().instant()));
             }
         }

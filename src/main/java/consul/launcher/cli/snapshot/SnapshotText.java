@@ -1,5 +1,6 @@
 package consul.launcher.cli.snapshot;
 
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -35,7 +36,7 @@ final class SnapshotText {
         lines.add("");
         lines.add("entries");
         archive.entries().forEach((kind, count) -> lines.add("%9d  %s".formatted(count, kind)));
-        return String.join("\n", lines) + "\n";
+        return ScreenText.lines(lines);
     }
 
     /// An age in the largest unit of which it has at least two.

@@ -3,10 +3,10 @@ package consul.launcher.cli.snapshot;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.log.ScreenText;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.common.variable.Variable;
-import consul.launcher.host.process.ExecCommand;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotDownload.Source;
@@ -17,6 +17,8 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The copy of the present state by which a `snapshot restore` can be undone.
@@ -43,22 +45,22 @@ record UndoCopy(
     String announcement() {
         if (!isLocal) {
             return "The present state is saved first. This command can't see whether that fits: if the servers' disks"
-                    + " are nearly full, run it on the leader, while its disk answers.\n";
+                    + " are nearly full, run it on the leader, while its disk answers.";
         }
         if (warnsOfLag) {
             return "The present state is saved first. Without operator = \"read\", this command can't see whether this"
-                    + " server has the latest writes: to be sure of them, run it on the leader.\n";
+                    + " server has the latest writes: to be sure of them, run it on the leader.";
         }
-        return "The present state is saved first.\n";
+        return "The present state is saved first.";
     }
 
-    /// Saves the copy in the store, and returns what to tell the user.
+    /// Saves the copy in the store, and returns the lines for the user.
     ///
     /// @param restoredBytes the size of the state that is to be restored
     String saveInStore(long restoredBytes) throws SnapshotException {
         StoredSnapshot saved = save(access, restoredBytes);
         String url = environment().get(Variables.CONSUL_SNAPSHOT_URL.name()).orElseThrow();
-        return "saved the state that the restore replaces. " + howToUndo(url, saved);
+        return howToUndo("saved the state that the restore replaces.", url, saved);
     }
 
     /// As [#saveInStore], beside a store that this cluster must not change. The copy gets a store of its own.
@@ -66,9 +68,9 @@ record UndoCopy(
         Path directory = ScratchDirectory.lastingDirectory(access.temporaryDirectory());
         try {
             StoredSnapshot saved = save(new SnapshotAccess(context, new FileSnapshotStore(directory)), restoredBytes);
-            return "saved the state that the restore replaces in " + directory + ", since the store isn't this"
-                    + " cluster's. That directory may end with this container. "
-                    + howToUndo("file://" + directory, saved);
+            String where = "saved the state that the restore replaces in " + directory + ", since the store isn't this"
+                    + " cluster's. That directory may end with this container.";
+            return howToUndo(where, "file://" + directory, saved);
         } catch (SnapshotException e) {
             directory.toFile().delete();
             throw e;
@@ -76,17 +78,13 @@ record UndoCopy(
     }
 
     /// The command names the store and the agent, since their variables may be set for this command only.
-    private String howToUndo(String url, StoredSnapshot saved) {
-        String agentsAddress = environment()
-                .get(Variables.CONSUL_HTTP_ADDR.name())
-                .map(address -> assignment(Variables.CONSUL_HTTP_ADDR, address))
-                .orElse("");
-        return "To get it back, run:\nenv " + assignment(Variables.CONSUL_SNAPSHOT_URL, url) + agentsAddress
-                + "consul-launcher snapshot restore " + saved.name() + "\n";
-    }
-
-    private static String assignment(Variable<?> variable, String value) {
-        return variable.name() + "=" + ExecCommand.quoted(value) + " ";
+    private String howToUndo(String where, String url, StoredSnapshot saved) {
+        String address = Variables.CONSUL_HTTP_ADDR.name();
+        List<String> words = new ArrayList<>(List.of("env", Variables.CONSUL_SNAPSHOT_URL.name() + "=" + url));
+        environment().get(address).ifPresent(value -> words.add(address + "=" + value));
+        words.addAll(
+                List.of("consul-launcher", "snapshot", "restore", saved.name().toString()));
+        return ScreenText.lines(List.of(where + " To get it back, run:", ShellWords.command(words)));
     }
 
     private Environment environment() {

@@ -46,9 +46,9 @@ public final class StatusCommand implements Callable<Integer> {
         var survey = new StatusSurvey(context, timeout);
         ClusterStatus status = survey.take();
         if (json) {
-            context.print(StatusJson.of(status));
+            context.printLaidOut(StatusJson.of(status));
         } else {
-            context.print(new StatusText(status, survey.unreadableCertificate(), Terminal.of(context)).text());
+            context.printLaidOut(new StatusText(status, survey.unreadableCertificate(), Terminal.of(context)).text());
         }
         return switch (status.level()) {
             case OK -> 0;

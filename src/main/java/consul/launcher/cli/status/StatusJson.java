@@ -3,7 +3,6 @@ package consul.launcher.cli.status;
 import com.fasterxml.jackson.databind.node.NullNode;
 import consul.launcher.cli.terminal.JsonText;
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.log.UrlMasker;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ServerTable;
@@ -47,17 +46,12 @@ final class StatusJson {
     }
 
     private static Object json(ClusterStatus.Summary summary) {
-        return JsonText.object("good", summary.good(), "text", UrlMasker.inText(summary.text()));
+        return JsonText.object("good", summary.good(), "text", summary.text());
     }
 
     private static Object json(ClusterStatus.Finding finding) {
         return JsonText.object(
-                "level",
-                finding.level(),
-                "text",
-                UrlMasker.inText(finding.text()),
-                "runbook",
-                Docs.runbook(finding.section()));
+                "level", finding.level(), "text", finding.text(), "runbook", Docs.runbook(finding.section()));
     }
 
     private static Object orNull(Optional<?> value) {

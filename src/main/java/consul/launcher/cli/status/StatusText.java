@@ -4,7 +4,6 @@ import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.log.UrlMasker;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.status.AlarmFacts;
@@ -173,7 +172,7 @@ record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, 
     }
 
     private String fact(String name, String value, Tone tone) {
-        return terminal.row().cell(name, NAME_WIDTH, tone.ofRow()).text(UrlMasker.inText(value), tone);
+        return terminal.row().cell(name, NAME_WIDTH, tone.ofRow()).text(value, tone);
     }
 
     private String findings() {
@@ -188,9 +187,7 @@ record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, 
         String runbook = "see " + Docs.runbook(finding.section());
         String remedy =
                 finding.firstStep().map(step -> step + ", and " + runbook).orElse(runbook);
-        return terminal.row()
-                .cell(lower(finding.level()) + ":", 0, tone)
-                .finding(UrlMasker.inText(finding.text()), remedy);
+        return terminal.row().cell(lower(finding.level()) + ":", 0, tone).finding(finding.text(), remedy);
     }
 
     private static String shown(Optional<?> value) {

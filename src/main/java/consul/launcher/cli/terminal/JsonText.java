@@ -2,14 +2,16 @@ package consul.launcher.cli.terminal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.watch.protection.Protections;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// What commands print with `--json`.
@@ -17,13 +19,20 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /// @param pairs keys and values, alternating
+    /// @param pairs keys and values, alternating. The secrets in their URLs are masked
     public static Map<String, Object> object(Object... pairs) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
-            object.put(pairs[i].toString(), pairs[i + 1]);
+            object.put(pairs[i].toString(), masked(pairs[i + 1]));
         }
         return object;
+    }
+
+    private static Object masked(Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(JsonText::masked).toList();
+        }
+        return value instanceof String text ? SecretMasker.urlsIn(text) : value;
     }
 
     /// @param value of maps, lists, records and simple values
@@ -44,6 +53,8 @@ public final class JsonText {
 
     private static JsonMapper mapper() {
         return JsonMapper.builder()
+                // Otherwise only the first 32 control characters are escaped.
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
                 .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
                 .enable(SerializationFeature.INDENT_OUTPUT)
                 .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
@@ -55,8 +66,8 @@ public final class JsonText {
         Map<String, Object> json = new LinkedHashMap<>();
         protections
                 .states()
-                .forEach((protection, state) -> json.put(
-                        protection.key(), object("state", state.kind(), "text", UrlMasker.inText(state.text()))));
+                .forEach((protection, state) ->
+                        json.put(protection.key(), object("state", state.kind(), "text", state.text())));
         return json;
     }
 }

@@ -1,10 +1,12 @@
 package consul.launcher.cli.terminal;
 
+import consul.launcher.common.log.ScreenText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// One row of output: some cells, and then a text that is wrapped in its own column.
+/// One row of output: some cells, and then a text that is wrapped in its own column. Each passes through
+/// [ScreenText#line].
 ///
 /// picocli's `TextTable` also breaks lines within flags and paths, which then can't be copied.
 public final class Row {
@@ -15,9 +17,9 @@ public final class Row {
     private static final int INDENT_ON_NEXT_LINE = 4;
 
     /// Messages put a command into single quotes, at a line's start, or behind a colon. An apostrophe follows a letter,
-    /// and so begins no quotation.
+    /// and so begins no quotation. A comma or semicolon ends a command, unless it is quoted.
     private static final Pattern COMMAND =
-            Pattern.compile("(?<!\\w)'[^']*'(?!\\w)|(?<=^|: )consul(?:-launcher)? [^,;]*");
+            Pattern.compile("(?<!\\w)'[^']*'(?!\\w)|(?<=^|: )(?:consul|consul-launcher|aws) (?:\\\\'|'[^']*'|[^,;])*+");
 
     private final Terminal terminal;
     private final StringBuilder cells = new StringBuilder();
@@ -29,7 +31,11 @@ public final class Row {
 
     /// The length of the longest text; 0 if there is none.
     public static int widthOf(List<String> texts) {
-        return texts.stream().mapToInt(String::length).max().orElse(0);
+        return texts.stream()
+                .map(ScreenText::line)
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
     }
 
     public Row indent(int width) {
@@ -40,9 +46,10 @@ public final class Row {
 
     /// @param width includes the gap to the next cell. A longer text is followed by one space
     public Row cell(String text, int width, Tone tone) {
-        cells.append(terminal.paint(text, tone));
-        column += text.length();
-        return indent(Math.max(1, width - text.length()));
+        String shown = ScreenText.line(text);
+        cells.append(terminal.paint(shown, tone));
+        column += shown.length();
+        return indent(Math.max(1, width - shown.length()));
     }
 
     /// Ends the row after its cells.
@@ -52,10 +59,11 @@ public final class Row {
 
     /// Ends the row with a text, and returns its lines.
     public String text(String text, Tone tone) {
-        boolean isCramped = terminal.width() - column < Math.min(text.length(), NARROWEST_TEXT);
+        String shown = ScreenText.line(text);
+        boolean isCramped = terminal.width() - column < Math.min(shown.length(), NARROWEST_TEXT);
         int start = isCramped ? INDENT_ON_NEXT_LINE : column;
         StringBuilder lines = new StringBuilder();
-        for (String line : wrap(text, terminal.width() - start)) {
+        for (String line : wrap(shown, terminal.width() - start)) {
             // A long path or command moves to the left, so that the terminal doesn't cut it.
             int indent = Math.clamp(terminal.width() - (long) line.length(), 0, start);
             lines.append(lines.isEmpty() ? upTo(indent) : " ".repeat(indent));

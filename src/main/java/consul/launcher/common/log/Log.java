@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.simple.SimpleServiceProvider;
 
-/// The launcher's log: one line for each event, with secrets in URLs masked. `simplelogger.properties` gives it
+/// The launcher's log: one [safe line][ScreenText#line] for each event. `simplelogger.properties` gives it
 /// Consul's own form, so that one parser reads both: `2026-11-22T21:19:28.850Z [INFO]  launcher: …`.
 public final class Log {
 
@@ -131,9 +131,6 @@ public final class Log {
             return;
         }
         last = kind;
-        // Masked here too, since messages of libraries quote variables.
-        String masked = UrlMasker.inText(text);
-        String oneLine = masked.replace("\n", "\\n").replaceAll("\\p{Cc}", "?");
-        out.write(level, oneLine);
+        out.write(level, ScreenText.line(text));
     }
 }

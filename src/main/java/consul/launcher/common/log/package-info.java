@@ -1,5 +1,6 @@
-/// The launcher's log ([Log]), and helpers for messages: masking of URLs, paths of the manual's pages, and explanations
-/// of operating system limits.
+/// The launcher's log ([Log]), and helpers for messages: text that is safe for a screen, masking of secrets, quoting
+/// for
+/// the shell, paths of the manual's pages, and explanations of operating system limits.
 @NullMarked
 package consul.launcher.common.log;
 

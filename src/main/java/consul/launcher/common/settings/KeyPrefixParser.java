@@ -2,7 +2,6 @@ package consul.launcher.common.settings;
 
 import consul.launcher.common.variable.Cleaning;
 import consul.launcher.common.variable.Reading;
-import consul.launcher.common.variable.Typo;
 import consul.launcher.common.variable.Variable;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +45,7 @@ public final class KeyPrefixParser {
                 continue;
             }
             if (!PREFIX.matcher(prefix).matches() || bare.contains("'")) {
-                return Reading.refused(source.problem("has '" + Typo.shown(prefix) + "', which is no prefix of keys"));
+                return Reading.refused(source.problem("has '" + prefix + "', which is no prefix of keys"));
             }
             if (!SPACE.matcher(bare).find() || prefix.endsWith("/")) {
                 prefixes.add(prefix);
@@ -54,7 +53,7 @@ public final class KeyPrefixParser {
             }
             List<String> words = SPACE.splitAsStream(entry).toList();
             if (!words.stream().allMatch(PATH.asMatchPredicate())) {
-                String fault = "has '" + Typo.shown(prefix) + "', which may be one prefix or several";
+                String fault = "has '" + prefix + "', which may be one prefix or several";
                 return Reading.refused(source.problem(fault, UNAMBIGUOUS_FORM));
             }
             prefixes.addAll(words);

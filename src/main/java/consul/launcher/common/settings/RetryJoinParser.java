@@ -1,6 +1,6 @@
 package consul.launcher.common.settings;
 
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Reading;
@@ -88,16 +88,18 @@ final class RetryJoinParser {
         } else if (isTemplateOrProvider(entry)) {
             entries.add(entry);
         } else if (entry.contains("://")) {
-            refuse("has the URL '" + UrlMasker.of(entry) + "', but agents join by gossip", "give host or host:8301");
+            refuse(
+                    "has the URL '" + SecretMasker.url(entry) + "', but agents join by gossip",
+                    "give host or host:8301");
         } else if (entry.contains("=")) {
             // The value may be a secret key, so only its name is shown.
-            String key = UrlMasker.of(entry.substring(0, entry.indexOf('=')));
+            String key = SecretMasker.url(entry.substring(0, entry.indexOf('=')));
             refuse(
                     "has '" + key + "=…' as an entry of its own",
                     "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\"");
         } else if (entry.contains(";") || entry.contains("(")) {
             refuse(
-                    "has '" + UrlMasker.of(entry) + "' as one address",
+                    "has '" + SecretMasker.url(entry) + "' as one address",
                     "give bare addresses, separated by spaces or commas");
         } else {
             // Quotes may have joined several addresses.

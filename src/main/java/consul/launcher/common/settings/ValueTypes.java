@@ -5,7 +5,6 @@ import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.time.Durations;
 import consul.launcher.common.tls.PemParser;
 import consul.launcher.common.variable.Reading;
-import consul.launcher.common.variable.Typo;
 import consul.launcher.common.variable.ValueType;
 import consul.launcher.common.variable.ValueType.Syntax;
 import consul.launcher.common.variable.Variable;
@@ -131,7 +130,7 @@ final class ValueTypes {
 
     private static Reading<Integer> serverCount(Variable<?> source, String text) {
         if (!text.matches("[+]?[0-9]{1,9}") || Integer.parseInt(text) == 0) {
-            return Reading.refused(source.problem("is '" + Typo.shown(text) + "', which is no number of servers"));
+            return Reading.refused(source.problem("is '" + text + "', which is no number of servers"));
         }
         return Reading.of(Integer.parseInt(text));
     }

@@ -22,7 +22,7 @@ public final class SecretFiles {
     public static <T> Reading<T> read(Variable<T> variable, Path file) {
         Variable<Path> source = variable.fileForm();
         // By mistake, the variable may hold the secret itself, which must not be logged.
-        String shown = file.isAbsolute() ? Typo.shown(file.toString()) : "a relative path";
+        String shown = file.isAbsolute() ? file.toString() : "a relative path";
         try {
             // A pipe could keep the start waiting, and a device never ends.
             if (!Files.isRegularFile(file) && !Files.notExists(file)) {

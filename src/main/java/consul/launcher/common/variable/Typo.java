@@ -1,6 +1,8 @@
 package consul.launcher.common.variable;
 
+import consul.launcher.common.log.ScreenText;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A likely typing mistake in a cleaned value. It never quotes the value, which may be secret.
@@ -12,14 +14,13 @@ public record Typo(String cause, String remedy) {
     private static final String TYPOGRAPHIC_QUOTES = "“”„‘’‚«»";
 
     public static Optional<Typo> find(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == Environment.UNREADABLE) {
-                return of("has bytes that are not UTF-8", "write it in UTF-8");
-            }
-            if (isInvisible(c)) {
-                return of("has the invisible character " + code(c) + " at position " + (i + 1), "remove it");
-            }
+        if (text.indexOf(Environment.UNREADABLE) >= 0) {
+            return of("has bytes that are not UTF-8", "write it in UTF-8");
+        }
+        Matcher found = ScreenText.INVISIBLE.matcher(text);
+        if (found.find()) {
+            String code = ScreenText.line(found.group());
+            return of("has the invisible character " + code + " at position " + (found.start() + 1), "remove it");
         }
         return findVisible(text);
     }
@@ -66,16 +67,6 @@ public record Typo(String cause, String remedy) {
         return Optional.empty();
     }
 
-    /// The text for a message, with each invisible character as its code.
-    public static String shown(String text) {
-        StringBuilder shown = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            shown.append(isInvisible(c) ? code(c) : String.valueOf(c));
-        }
-        return shown.toString();
-    }
-
     /// A shell would have replaced these; ECS and environment files don't.
     private static boolean isUnexpanded(String text) {
         if (text.contains("$")) {
@@ -96,14 +87,6 @@ public record Typo(String cause, String remedy) {
 
     private static boolean hasAtAnEnd(String text, String characters) {
         return characters.indexOf(text.charAt(0)) >= 0 || characters.indexOf(text.charAt(text.length() - 1)) >= 0;
-    }
-
-    private static boolean isInvisible(char c) {
-        return c != ' ' && (Cleaning.isBlank(c) || Character.isISOControl(c));
-    }
-
-    private static String code(char c) {
-        return "<U+%04X>".formatted((int) c);
     }
 
     private static Optional<Typo> of(String cause, String remedy) {

@@ -1,6 +1,6 @@
 package consul.launcher.common.variable;
 
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +88,7 @@ public record Variable<T>(
         if (text.length() > MAX_SHOWN) {
             return problem("has a value of " + text.length() + " characters that can't be used");
         }
-        return problem("is '" + Typo.shown(UrlMasker.of(text)) + "'");
+        return problem("is '" + SecretMasker.url(text) + "'");
     }
 
     /// The name identifies a variable.

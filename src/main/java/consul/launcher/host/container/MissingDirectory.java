@@ -21,7 +21,7 @@ public final class MissingDirectory {
         if (typo.isEmpty() || directory.toString().indexOf(Environment.UNREADABLE) >= 0) {
             return Optional.empty();
         }
-        String fault = "is '" + Typo.shown(directory.toString()) + "', which doesn't exist and "
+        String fault = "is '" + directory.toString() + "', which doesn't exist and "
                 + typo.get().cause();
         return Optional.of(
                 variable.problem(fault, typo.get().remedy() + ", or create the directory if that is its name"));

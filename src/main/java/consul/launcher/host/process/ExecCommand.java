@@ -1,5 +1,6 @@
 package consul.launcher.host.process;
 
+import consul.launcher.common.log.ShellWords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,18 +46,13 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
     /// @param given how many arguments the starter has; the last of them are the tail
     public String script(int given) {
         StringBuilder script = new StringBuilder();
-        environment.forEach((name, value) -> script.append("export " + name + "=" + quoted(value) + "\n"));
+        environment.forEach((name, value) -> script.append("export " + name + "=" + ShellWords.quoted(value) + "\n"));
         script.append("shift " + (given - tail.size()) + "\n");
         script.append("exec ");
         for (String word : leading) {
-            script.append(quoted(word) + " ");
+            script.append(ShellWords.quoted(word) + " ");
         }
         script.append("\"$@\"\n");
         return script.toString();
-    }
-
-    /// In single quotes nothing is special but the single quote itself.
-    public static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

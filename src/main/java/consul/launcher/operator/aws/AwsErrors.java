@@ -1,5 +1,7 @@
 package consul.launcher.operator.aws;
 
+import consul.launcher.common.log.ScreenText;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
@@ -23,7 +25,6 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
     private static final Duration TOLERATED_SKEW = Duration.ofMinutes(4);
 
     private static final String ENCODED = "Encoded authorization failure message:";
-    private static final int MAX_TEXT = 400;
 
     /// The failure of a call by one of the SDK's clients.
     ///
@@ -46,7 +47,7 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
             return unreadable(answer.head(), "it has no error code", attempts);
         }
         String status = "HTTP " + answer.head().statusCode();
-        String said = code + ": " + shortened(answer.message());
+        String said = code + ": " + ScreenText.shortened(answer.message());
         AwsFailure failure = switch (answer.kind()) {
             case DENIED -> denied(service.id() + ":" + action, answer);
             case THROTTLED -> throttled(code, attempts);
@@ -96,13 +97,13 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
     /// An answer that the API doesn't document, as from a proxy.
     AwsException unexpected(String what) {
         String message = "the answer from %s is not one of %s (%s%s): check %s, AWS_ENDPOINT_URL and any proxy"
-                .formatted(service.endpoint(), api(), shortened(what), route, service.variable());
+                .formatted(service.endpoint(), api(), ScreenText.shortened(what), route, service.variable());
         return new AwsException(Kind.INCOMPLETE, "no answer of " + api() + " at " + service.endpoint(), message);
     }
 
     /// @param source where the credentials were expected
     AwsException noCredentials(String source, String cause) {
-        String message = "no credentials for " + api() + " from " + source + " (" + shortened(cause)
+        String message = "no credentials for " + api() + " from " + source + " (" + ScreenText.shortened(cause)
                 + "): give the task a task role, or the instance an instance profile";
         return new AwsException(Kind.DENIED, "no credentials from " + source, message);
     }
@@ -116,16 +117,17 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
     private AwsFailure unreachable(String cause, int attempts, String remedy) {
         String tries = attempts == 1 ? "1 attempt" : attempts + " attempts";
         String message = "%s at %s can't be reached (%s, %s): %s"
-                .formatted(api(), service.endpoint(), shortened(cause), tries, remedy);
+                .formatted(api(), service.endpoint(), ScreenText.shortened(cause), tries, remedy);
         return new AwsFailure(Kind.UNREACHABLE, service.endpoint().toString(), message);
     }
 
     private AwsFailure denied(String action, ErrorAnswer answer) {
-        String reason = service.name() + " said: " + shortened(answer.message());
+        String reason = service.name() + " said: " + ScreenText.shortened(answer.message());
         int at = answer.message().indexOf(ENCODED);
         if (at >= 0) {
             String encoded = answer.message().substring(at + ENCODED.length()).strip();
-            reason = "'aws sts decode-authorization-message --encoded-message " + encoded + "' tells why";
+            reason = "this tells why: "
+                    + ShellWords.command("aws", "sts", "decode-authorization-message", "--encoded-message", encoded);
         }
         String message = api() + " denies " + action + " (request " + answer.requestId()
                 + "): allow it in the policy of the task role or the instance profile; " + reason;
@@ -166,11 +168,5 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
         }
         String message = cause instanceof SdkException sdk ? sdk.rawMessage() : cause.getMessage();
         return Objects.requireNonNullElse(message, cause.getClass().getSimpleName());
-    }
-
-    /// One line of a length that suits a log.
-    private static String shortened(String text) {
-        String line = text.strip().replace('\n', ' ').replace('\r', ' ');
-        return line.length() <= MAX_TEXT ? line : line.substring(0, MAX_TEXT) + "…";
     }
 }

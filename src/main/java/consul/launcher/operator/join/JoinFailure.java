@@ -1,7 +1,7 @@
 package consul.launcher.operator.join;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.command.ForeignText;
+import consul.launcher.common.log.ScreenText;
 import java.util.Collection;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -14,7 +14,7 @@ final class JoinFailure {
     /// The end of a sentence; an empty string if Consul has given no reason.
     static String reason(ApiAnswer<String> answer) {
         return answer.errorText()
-                .map(text -> " (Consul says \"" + ForeignText.of(text) + "\")")
+                .map(text -> " (Consul says \"" + ScreenText.reason(text) + "\")")
                 .orElse("");
     }
 

@@ -5,6 +5,7 @@ import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.PeersJson;
 import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.operator.evidence.Liveness;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.ledger.DeathProof;
@@ -136,7 +137,7 @@ public record RecoveryPlan(
     }
 
     String command() {
-        return "consul-launcher recovery apply " + hash();
+        return ShellWords.command("consul-launcher", "recovery", "apply", hash());
     }
 
     /// The raft ids of the new configuration, to verify against.

@@ -4,12 +4,15 @@ import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.log.ScreenText;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.text.InstanceId;
-import consul.launcher.operator.ledger.DeathProof;
 import consul.launcher.operator.recovery.RecoveryPlan.DeadServer;
 import consul.launcher.operator.recovery.RecoveryPlan.Retry;
 import consul.launcher.operator.task.Decision;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -30,92 +33,91 @@ record RecoveryPlanText(RecoveryPlan plan) {
     }
 
     String full() {
-        String advice = nextStep() + restoreOfNewerSnapshot();
-        return String.join("\n", headline() + "\n", dead(), configuration(), loss(), steps(), advice);
+        List<String> lines = new ArrayList<>(List.of(headline()));
+        for (List<String> paragraph : List.of(dead(), configuration(), loss(), steps(), nextStep())) {
+            lines.add("");
+            lines.addAll(paragraph);
+        }
+        plan.newerSnapshot().ifPresent(name -> lines.addAll(restoreOf(name)));
+        return ScreenText.lines(lines);
     }
 
-    private String dead() {
-        StringBuilder text = new StringBuilder("Dead for good (EC2 said terminated, twice, each time with "
-                + plan.facts().instanceId() + " running in the same answer)\n");
+    private List<String> dead() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Dead for good (EC2 said terminated, twice, each time with "
+                + plan.facts().instanceId() + " running in the same answer)");
         for (DeadServer dead : plan.dead()) {
             String role = dead.server().voter() ? "voter" : "non-voter";
-            text.append("  %-9s %s".formatted(role, dead.server().id()));
-            for (DeathProof proof : dead.proofs()) {
-                text.append("  %s at %s and %s".formatted(proof.instanceId(), proof.first(), proof.second()));
-            }
-            text.append('\n');
+            String proofs = dead.proofs().stream()
+                    .map(proof -> "  %s at %s and %s".formatted(proof.instanceId(), proof.first(), proof.second()))
+                    .collect(Collectors.joining());
+            lines.add("  %-9s %s%s".formatted(role, dead.server().id(), proofs));
         }
-        return text.toString();
+        return lines;
     }
 
-    private String configuration() {
-        StringBuilder text = new StringBuilder(
-                "New configuration (the survivor with the highest term, then index, votes; the others take its log)\n");
+    private List<String> configuration() {
+        List<String> lines = new ArrayList<>();
+        lines.add("New configuration (the survivor with the highest term, then index, votes; the others take its log)");
         for (AgentReport survivor : plan.survivors()) {
             String role = survivor.equals(plan.voter()) ? "voter" : "non-voter";
             RaftStats log = survivor.raft();
-            text.append("  %-9s %s  %s  %s".formatted(role, survivor.raftId(), survivor.name(), survivor.address()));
-            text.append("  last entry: term %d, index %d\n".formatted(log.lastTerm(), log.lastIndex()));
+            String who = "  %-9s %s  %s  %s".formatted(role, survivor.raftId(), survivor.name(), survivor.address());
+            lines.add(who + "  last entry: term %d, index %d".formatted(log.lastTerm(), log.lastIndex()));
         }
-        return text.toString();
+        return lines;
     }
 
-    private String loss() {
-        return "Loss: " + plan.loss().text() + "\n" + uncommitted();
-    }
-
-    private String uncommitted() {
+    private List<String> loss() {
+        List<String> lines = new ArrayList<>(List.of("Loss: " + plan.loss().text()));
         RaftStats log = plan.voter().raft();
+        long uncommitted = log.lastIndex() - log.commitIndex();
         if (log.commitIndex() == 0) {
-            return "Entries at the end of the voter's log are kept, even if the cluster never acknowledged them. Their"
-                    + " number isn't known, since the voter has had no leader since its start\n";
+            lines.add("Entries at the end of the voter's log are kept, even if the cluster never acknowledged them."
+                    + " Their number isn't known, since the voter has had no leader since its start");
+        } else if (uncommitted > 0) {
+            lines.add("The last " + uncommitted + " entries of the voter's log are kept, though the cluster may never"
+                    + " have acknowledged them");
         }
-        long count = log.lastIndex() - log.commitIndex();
-        if (count <= 0) {
-            return "";
-        }
-        return "The last " + count + " entries of the voter's log are kept, though the cluster may never have"
-                + " acknowledged them\n";
+        return lines;
     }
 
-    private String steps() {
-        String data = plan.facts().data().path();
-        String peers = plan.peersJson().indent(4).stripTrailing();
-        return """
-                What the launcher on %s does when the plan is applied
-                  it stops Consul
-                  it checks the cluster again; if the plan has changed, it only starts Consul again
-                  it copies %s/raft to %s
-                  it writes %s:
-                %s
-                  it starts Consul, and waits for a leader and for this configuration
-                """.formatted(plan.voter().name(), data, plan.backupDirectory(), plan.peersFile(), peers);
+    private List<String> steps() {
+        List<String> lines = new ArrayList<>(List.of(
+                "What the launcher on " + plan.voter().name() + " does when the plan is applied",
+                "  it stops Consul",
+                "  it checks the cluster again; if the plan has changed, it only starts Consul again",
+                "  it copies " + plan.facts().data().path() + "/raft to " + plan.backupDirectory(),
+                "  it writes " + plan.peersFile() + ":"));
+        plan.peersJson().indent(4).lines().forEach(lines::add);
+        lines.add("  it starts Consul, and waits for a leader and for this configuration");
+        return lines;
     }
 
     /// Who applies the plan. Each command stands alone on its line, so that it can be pasted.
-    private String nextStep() {
+    private List<String> nextStep() {
         String voter = plan.voter().name();
         if (!hasLauncher()) {
-            return """
-                    No launcher applies this plan: %s has none that knows its instance. First run this there:
-                      consul snapshot save -stale FILE
-                    Then start that server with the launcher, or see "Without a launcher" in %s
-                    """.formatted(voter, Docs.page("recovery.md"));
+            return List.of(
+                    "No launcher applies this plan: " + voter
+                            + " has none that knows its instance. First run this there:",
+                    "  consul snapshot save -stale FILE",
+                    "Then start that server with the launcher, or see \"Without a launcher\" in "
+                            + Docs.page("recovery.md"));
         }
+        List<String> lines = new ArrayList<>(reasonToWait()
+                .map(reason -> List.of(
+                        "The launcher won't apply this plan by itself: " + reason,
+                        "There is no leader until you apply it"))
+                .orElseGet(() -> List.of(whoApplies())));
         String question = plan.excessLoss().isPresent() ? "accept that loss" : "confirm";
-        return """
-                %s
-                To apply it yourself, run this in the Consul container on %s. It asks you to %s:
-                  %s
-                """.formatted(whoApplies(), voter, question, plan.command());
+        lines.add("To apply it yourself, run this in the Consul container on %s. It asks you to %s:"
+                .formatted(voter, question));
+        lines.add("  " + plan.command());
+        return lines;
     }
 
     private String whoApplies() {
-        Optional<String> reason = reasonToWait();
-        if (reason.isPresent()) {
-            return "The launcher won't apply this plan by itself: " + reason.get()
-                    + "\nThere is no leader until you apply it";
-        }
         if (plan.retry().isPresent()) {
             Retry retry = plan.retry().get();
             return Decision.withDetail(
@@ -128,14 +130,11 @@ record RecoveryPlanText(RecoveryPlan plan) {
                 + plan.voter().name() + " applies this plan by itself. This server then follows it";
     }
 
-    private String restoreOfNewerSnapshot() {
-        if (plan.newerSnapshot().isEmpty()) {
-            return "";
-        }
-        return """
-                The snapshot %1$s has writes that the voter's log lacks. To keep them, run this there right afterwards:
-                  consul-launcher snapshot restore %1$s
-                """.formatted(plan.newerSnapshot().get());
+    private static List<String> restoreOf(String snapshot) {
+        return List.of(
+                "The snapshot " + snapshot
+                        + " has writes that the voter's log lacks. To keep them, run this there right afterwards:",
+                "  " + ShellWords.command("consul-launcher", "snapshot", "restore", snapshot));
     }
 
     /// Whether the voter's launcher applies the plan without a person, as far as this server can tell.

@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.operator.evidence.BlockedReason;
 import consul.launcher.operator.recovery.ApplyProgress.Stage;
@@ -233,13 +234,14 @@ public final class RecoveryReporter {
     }
 
     static String headline(Decision<RecoveryPlan> decision) {
-        return switch (decision) {
+        String text = switch (decision) {
             case Decision.Nothing(String why, String detail) -> "no recovery: " + Decision.withDetail(why, detail);
             case Decision.Wait(Instant _, String why, String detail) ->
                 "no recovery yet: " + Decision.withDetail(why, detail);
             case Decision.Blocked<RecoveryPlan> blocked -> blocked.line("recovery");
             case Decision.Do(RecoveryPlan plan) -> plan.headline();
         };
+        return ScreenText.line(text);
     }
 
     /// A decision without the details that change with each poll.

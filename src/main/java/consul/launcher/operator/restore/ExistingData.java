@@ -5,7 +5,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
-import consul.launcher.agent.command.ForeignText;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.archive.StateReader;
 import consul.launcher.operator.snapshot.ConsulAnswers;
@@ -41,11 +41,11 @@ public record ExistingData(ConsulClient agent) {
         List<String> found = new ArrayList<>();
         for (String key : ConsulAnswers.value(state.keys(), "for its keys")) {
             if (!key.equals(StateClient.KEY_PREFIX)) {
-                found.add("key " + ForeignText.ofName(key));
+                found.add("key " + ScreenText.shortened(key));
             }
         }
         for (String node : nodesWithoutAgent()) {
-            found.add("node " + ForeignText.ofName(node));
+            found.add("node " + ScreenText.shortened(node));
         }
 
         Map<String, Long> entries = countEntries(scratch);

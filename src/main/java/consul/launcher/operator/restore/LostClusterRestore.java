@@ -2,6 +2,7 @@ package consul.launcher.operator.restore;
 
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.Sleeper;
@@ -250,10 +251,10 @@ public record LostClusterRestore(
     }
 
     private String advice(Download download) {
+        String name = download.name().toString();
         return "this cluster is new, and " + place() + " has the snapshots of a lost one. The newest is "
-                + describe(download)
-                + ". A restore erases all that this cluster holds. By hand: consul-launcher snapshot restore "
-                + download.name();
+                + describe(download) + ". A restore erases all that this cluster holds. By hand: "
+                + ShellWords.command("consul-launcher", "snapshot", "restore", name);
     }
 
     /// The snapshot's name, its age and its most frequent kinds of entries.

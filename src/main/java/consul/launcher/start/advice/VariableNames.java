@@ -4,7 +4,6 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Spelling;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Part;
-import consul.launcher.common.variable.Typo;
 import consul.launcher.common.variable.Variable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,8 +117,7 @@ public final class VariableNames {
         if (meant.isEmpty() || environment.isSet(meant.get())) {
             return Optional.empty();
         }
-        return Optional.of(
-                Typo.shown(name) + " is not a variable that the launcher knows: did you mean " + meant.get() + "?");
+        return Optional.of(name + " is not a variable that the launcher knows: did you mean " + meant.get() + "?");
     }
 
     private static Optional<String> meant(String name) {

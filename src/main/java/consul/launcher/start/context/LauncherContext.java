@@ -2,6 +2,7 @@ package consul.launcher.start.context;
 
 import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
@@ -102,8 +103,13 @@ public record LauncherContext(
         return result instanceof IdentityLookup.Found(Identity found) ? found : Identity.unknown();
     }
 
-    /// Prints the command's output, and returns exit code 0.
-    public int print(String text) {
+    /// Prints [safe lines][ScreenText#line] of the command's output, and returns exit code 0.
+    public int print(String... lines) {
+        return printLaidOut(ScreenText.lines(List.of(lines)));
+    }
+
+    /// Prints a text unchanged, with its line breaks and colours. It must consist of rows, of JSON or of safe lines.
+    public int printLaidOut(String text) {
         out.print(text);
         out.flush();
         return 0;
@@ -111,7 +117,7 @@ public record LauncherContext(
 
     /// Asks the user to type a word, and returns whether the user typed it.
     public boolean isConfirmed(String question, String word) {
-        print(question);
+        printLaidOut(ScreenText.line(question));
         try {
             return word.equals(readLine().strip());
         } catch (IOException e) {

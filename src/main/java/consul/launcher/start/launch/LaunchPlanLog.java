@@ -1,8 +1,9 @@
 package consul.launcher.start.launch;
 
-import consul.launcher.agent.command.SecretMasker;
+import consul.launcher.agent.command.MaskedFlags;
 import consul.launcher.agent.config.Flag;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.start.context.Product;
 import consul.launcher.start.plan.LaunchPlan;
@@ -31,8 +32,8 @@ final class LaunchPlanLog {
     }
 
     static void writeFlags(List<Flag> flags, Log log) {
-        for (Flag flag : SecretMasker.flags(flags)) {
-            log.info("flag " + LaunchPlan.shown(flag.words()) + "  from "
+        for (Flag flag : MaskedFlags.of(flags)) {
+            log.info("flag " + ShellWords.command(flag.words()) + "  from "
                     + flag.origin().describe());
         }
     }

@@ -10,7 +10,6 @@ import consul.launcher.common.settings.KeyPrefixParser;
 import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.common.variable.Typo;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,12 +54,12 @@ record DefaultTokenCheck(SecuritySettings security, ConfiguredAgent agent, Diagn
         for (String prefix : prefixes) {
             boolean isQuoted = typed.contains('"' + prefix + '"') || typed.contains("'" + prefix + "'");
             if (!isQuoted && (prefix.contains(" ") || prefix.contains(";"))) {
-                diagnostics.warn(CONSUL_ACL_DEFAULT_KV_READ + " has " + shown(prefix)
-                        + ", which is read as one prefix: put commas between several, or quotes around one");
+                diagnostics.warn(CONSUL_ACL_DEFAULT_KV_READ + " has '" + prefix
+                        + "', which is read as one prefix: put commas between several, or quotes around one");
             }
         }
         if (!prefixes.isEmpty() && !agent.explicit().isSecondary()) {
-            String list = prefixes.stream().map(DefaultTokenCheck::shown).collect(joining(", "));
+            String list = prefixes.stream().map(prefix -> "'" + prefix + "'").collect(joining(", "));
             diagnostics.note("the default token may read the keys that begin with " + list);
         }
     }
@@ -74,9 +73,5 @@ record DefaultTokenCheck(SecuritySettings security, ConfiguredAgent agent, Diagn
             }
         }
         return false;
-    }
-
-    private static String shown(String prefix) {
-        return "'" + Typo.shown(prefix) + "'";
     }
 }

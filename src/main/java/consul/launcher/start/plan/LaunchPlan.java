@@ -3,9 +3,10 @@ package consul.launcher.start.plan;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
-import consul.launcher.agent.command.SecretMasker;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.Flag;
+import consul.launcher.common.log.SecretMasker;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Origin;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Everything that a launch will do, decided but not done.
 ///
@@ -177,17 +177,8 @@ public record LaunchPlan(
         return words.subList(words.indexOf("agent") + 1, words.size());
     }
 
-    /// The program for display: secrets masked, and words with spaces in quotes.
+    /// The program for display: secrets masked, and quoted for the shell.
     public String shownProgram() {
-        return shown(SecretMasker.words(invocation.program()));
-    }
-
-    public static String shown(List<String> words) {
-        return words.stream().map(LaunchPlan::quoted).collect(Collectors.joining(" "));
-    }
-
-    private static String quoted(String word) {
-        boolean needsQuotes = word.isEmpty() || word.chars().anyMatch(c -> c <= ' ' || c == '"' || c == '\'');
-        return needsQuotes ? "'" + word + "'" : word;
+        return ShellWords.command(SecretMasker.words(invocation.program()));
     }
 }

@@ -4,7 +4,6 @@ import static consul.launcher.watch.formation.FormationCause.awaiting;
 import static consul.launcher.watch.formation.FormationCause.lasting;
 
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.command.ForeignText;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.variable.Problem;
 import java.util.List;
@@ -199,10 +198,10 @@ public record FormationRule(FormationFacts facts) {
 
     /// Names the datacenter, since Consul's own message names only that of the other side.
     private String attempt() {
-        String datacenter = ForeignText.ofName(facts.self().tags().getOrDefault("dc", ""));
+        String datacenter = facts.self().tags().getOrDefault("dc", "");
         String whom = facts.joinAddresses().isEmpty()
                 ? "by cloud auto-join"
-                : "at " + ForeignText.of(String.join(", ", facts.joinAddresses()));
+                : "at " + String.join(", ", facts.joinAddresses());
         return "; it is in datacenter " + datacenter + ", and looks for servers "
                 + (facts.joinsByTag() ? "by their tag" : whom);
     }
@@ -231,6 +230,6 @@ public record FormationRule(FormationFacts facts) {
     }
 
     private static String list(List<Member> servers, Function<Member, String> text) {
-        return ForeignText.ofName(servers.stream().map(text).sorted().collect(Collectors.joining(", ")));
+        return servers.stream().map(text).sorted().collect(Collectors.joining(", "));
     }
 }

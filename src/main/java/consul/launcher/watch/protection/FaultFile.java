@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.common.json.Json;
-import consul.launcher.common.log.UrlMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.protocol.Prerequisite;
 import java.io.IOException;
 
@@ -34,7 +34,7 @@ public record FaultFile(DataFiles files) {
 
     void write(Observations observed) throws IOException {
         ObjectNode faults = Json.newObject();
-        observed.faults().forEach(fault -> faults.put(fault.prerequisite().name(), UrlMasker.inText(fault.text())));
+        observed.faults().forEach(fault -> faults.put(fault.prerequisite().name(), SecretMasker.urlsIn(fault.text())));
         if (!faults.isEmpty()) {
             files.writeUnsynced(NAME, faults + "\n");
         } else if (files.exists(NAME)) {

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.log.ShellWords;
 import consul.launcher.watch.duty.ApiFeature;
 import java.time.Duration;
 import java.util.List;
@@ -131,8 +132,8 @@ final class RaftRemoval {
     /// What the user can do if the removal isn't confirmed.
     String advice() {
         return "Consul has ended, but this server is still in the raft configuration, as far as is known: if the"
-                + " others have a leader, run 'consul operator raft remove-peer -id=" + self.nodeId()
-                + "' there; if not, restart this container, since they need its vote";
+                + " others have no leader, restart this container, since they need its vote. Otherwise run there: "
+                + ShellWords.command("consul", "operator", "raft", "remove-peer", "-id=" + self.nodeId());
     }
 
     /// The last voter can't be removed, and no other server depends on it.

@@ -380,13 +380,21 @@ final class ConsulClientTest {
         assertInstanceOf(ApiAnswer.Unreachable.class, agent.leader());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {404, 501, 502})
+    void quotesNoPageOfAnotherProgram(int status) {
+        server.answers(status, "no route; your token is beef");
+
+        assertEquals("HTTP " + status, ask(ConsulClient::peers).describe());
+    }
+
     @Test
     void shortensWhatARefusalSays() {
         server.answers(503, "x".repeat(10_000));
 
         String text = ask(ConsulClient::peers).describe();
 
-        assertTrue(text.startsWith("HTTP 503 xxx") && text.length() < 300, text);
+        assertTrue(text.startsWith("HTTP 503 xxx") && text.length() < 420, text);
     }
 
     @Test

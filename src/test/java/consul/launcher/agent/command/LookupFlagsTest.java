@@ -3,6 +3,7 @@ package consul.launcher.agent.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.common.log.SecretMasker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.agent.config.Flag;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,8 +89,7 @@ class SecretMaskerTest {
         List<Flag> flags = List.of(
                 Flag.of(Origin.argument(), "-hcl=ports{dns=53}"), Flag.of(Origin.argument(), "-encrypt", "AAAA"));
 
-        assertEquals(
-                List.of("-hcl=ports{dns=53}", "-encrypt", "***"), Flag.wordsOf(SecretMasker.flagsForPrograms(flags)));
+        assertEquals(List.of("-hcl=ports{dns=53}", "-encrypt", "***"), Flag.wordsOf(MaskedFlags.forPrograms(flags)));
     }
 
     @ParameterizedTest
@@ -97,7 +97,7 @@ class SecretMaskerTest {
     void hidesAnHclTextUnlessTheLauncherHasDerivedIt(String variable, String shown) {
         List<Flag> flags = List.of(Flag.of(Origin.variable(variable), "-hcl=a{b=1}"));
 
-        assertEquals(List.of("-hcl=" + shown), Flag.wordsOf(SecretMasker.flags(flags)));
+        assertEquals(List.of("-hcl=" + shown), Flag.wordsOf(MaskedFlags.of(flags)));
     }
 
     @Test
@@ -109,7 +109,7 @@ class SecretMaskerTest {
 
         assertEquals(
                 List.of(List.of("-encrypt"), List.of("***"), List.of("-node", "x")),
-                SecretMasker.flags(flags).stream().map(Flag::words).toList());
+                MaskedFlags.of(flags).stream().map(Flag::words).toList());
     }
 
     @Test

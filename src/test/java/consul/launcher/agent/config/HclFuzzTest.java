@@ -2,7 +2,7 @@ package consul.launcher.agent.config;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.command.HclSecrets;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.testkit.Fuzzer;
 import java.text.ParseException;
 import java.util.List;
@@ -23,7 +23,7 @@ final class HclFuzzTest {
     void readsAnyTextOrSaysWhereItIsWrong() {
         Fuzzer.run("HCL", mutator -> {
             String text = mutator.text(SAMPLES);
-            var _ = HclSecrets.mayBeIn(text);
+            var _ = SecretMasker.wordsForPrograms(List.of("-hcl", text));
             try {
                 HclReader.read(text, (_, _) -> {});
             } catch (ParseException e) {

@@ -2,7 +2,7 @@ package consul.launcher.agent.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.agent.command.SecretMasker;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;

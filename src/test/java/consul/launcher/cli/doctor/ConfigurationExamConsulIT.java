@@ -48,10 +48,12 @@ final class ConfigurationExamConsulIT {
             a.json | {"server": "true"}         | 'server' expected type 'bool'
             a.json | {"sever": true}            | invalid config key sever
             a.json | {"encrypt": ["777", "777"]}| 'encrypt' expected type 'string'
-            a.hcl  | encrypt = a777+b777==      | At 1:11: Unknown token
+            a.hcl  | encrypt = a777+b777==      | At 1:11.*Unknown token
             a.hcl  | encrypt a777 "b' 777"      | expected start of object
             a.hcl  | acl_token = 1e777          | value out of range
             a.json | {"0a1b2777-0000-4000-8000-00000000abcd": 1} | invalid config key
+            a.json | {"acl": {"hunter777": 1}}  | invalid config key
+            a.json | {"retry-join": []}         | invalid config key retry-join
             a.json | {"encrypt": a777}          | is not valid JSON
             """)
     void reportsARefusedFileOnceAndWithoutItsValues(String name, String text, String words) throws IOException {
@@ -65,12 +67,12 @@ final class ConfigurationExamConsulIT {
     }
 
     @Test
-    void hidesTheValueThatOtherVersionsOfConsulAppend() throws IOException {
-        useConsul("echo \"Config validation failed: failed to parse $3: got 'string', value: 'a'\n777'\"; exit 1");
+    void showsNothingOfAMessageThatItDoesNotKnow() throws IOException {
+        useConsul("echo \"Config validation failed: failed to parse $3: got 'string', data: 'a'\n777'\"; exit 1");
 
         String rows = doctor("agent", "-server");
 
-        assertTrue(rows.contains("got 'string', value: ***"), rows);
+        assertTrue(rows.contains("Consul refuses HOME/config/incomplete.json"), rows);
         assertFalse(rows.contains("777"), rows);
     }
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RestoreService;
 import consul.launcher.cli.CommandLine;
+import consul.launcher.common.json.Json;
 import consul.launcher.host.container.DataDirectoryLock;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.operator.evidence.BlockedReason;
@@ -139,6 +141,44 @@ final class DiagnosisTest {
         assertEquals(5, line.out.count("localhost is the agent's own network"), this::said);
         line.out.assertHas("1 more critical");
         assertFalse(said().contains("consul-snapshot") || said().contains("\u001b"), this::said);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            HTTP GET http://db/beef/health: 503 beef Output: pw=beef, password 'beef'    | critical (HTTP 503):
+            Get "http://db/beef": dial tcp 10.0.0.1:80: connect: connection refused      | critical (connection refused):
+            TTL expired (last output before timeout follows): beef: connection refused   | critical (TTL expired):
+            the key beef is wrong                                                        | critical:
+            """)
+    void doctorShowsNothingThatACheckHasChosen(String output, String shown) {
+        own.keys.put("/v1/agent/checks", criticalChecks(1, output));
+
+        assertEquals(0, run("doctor"), this::said);
+
+        line.out.assertHas(shown);
+        assertFalse(said().contains("beef"), this::said);
+    }
+
+    @Test
+    void doctorCallsTooManyChecksNotCheckedAndTheAgentNotSilent() {
+        own.keys.put("/v1/agent/checks", criticalChecks(1000, "x".repeat(4200)));
+
+        assertEquals(0, run("doctor"), this::said);
+
+        assertTrue(said().matches("(?s).*verdict: .*not checked: .*checks\n"), this::said);
+        assertFalse(said().contains("no answer"), this::said);
+    }
+
+    private static String criticalChecks(int count, String output) {
+        ObjectNode checks = Json.newObject();
+        for (int i = 0; i < count; i++) {
+            checks.putObject("check" + i)
+                    .put("CheckID", "check" + i)
+                    .put("ServiceID", "web")
+                    .put("Notes", "")
+                    .put("Output", output);
+        }
+        return checks.toString();
     }
 
     @Test

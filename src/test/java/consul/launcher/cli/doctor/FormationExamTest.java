@@ -20,6 +20,9 @@ final class FormationExamTest {
             server | "server": "s2", "error": "context deadline exceeded"                            | false
             server | "server": "10.0.0.2:8300", "error": "rpc error making call: No cluster leader"  | false
             server | "server": "10.0.0.2:8300", "error": "rpc error making call: i/o deadline reached" | false
+            server | "@module": "agent.http", "error": "no session pw at 10.0.0.2:8300"              | false
+            server | "method": "KVS.Apply", "server": "10.0.0.2:8300", "error": "invalid value pw"   | false
+            server | "method": "Status.Leader", "server": "10.0.0.2:8300", "error": "EOF"            | true
             server | "check": "web", "error": "dial tcp 10.0.0.2:8300: connection refused"           | false
             server | "@module": "agent.anti_entropy", "error": "No known Consul servers"             | false
             server | "error": "lookup checkpoint on 127.0.0.11:53: no such host"                     | false

@@ -23,6 +23,6 @@ final class RenamedServersTest {
                 server("gone", "2", Member.Status.LEFT)));
 
         assertEquals(1, problems.size(), problems::toString);
-        assertTrue(problems.getFirst().remedy().contains("force-leave -prune former'"), problems::toString);
+        assertTrue(problems.getFirst().remedy().endsWith("force-leave -prune -- former"), problems::toString);
     }
 }

@@ -51,6 +51,6 @@ class LogTest {
     @Test
     void keepsAnEventOnOneLineWhateverIsInIt() {
         log.info("a\nb\u001b[31m\rc");
-        assertEquals("[INFO]  launcher: a\\nb?[31m?c\n", written.toString());
+        assertEquals("[INFO]  launcher: a\\nb<U+001B>[31m<U+000D>c\n", written.toString());
     }
 }

@@ -277,7 +277,7 @@ final class Ec2ClientTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             You are not authorized. Encoded authorization failure message: 4GIOHl\
-             | 'aws sts decode-authorization-message --encoded-message 4GIOHl' tells why
+             | this tells why: aws sts decode-authorization-message --encoded-message 4GIOHl
             User x is not authorized to perform it | EC2 said: User x is not authorized to perform it
             """)
     void saysWhatIsDeniedAndHowToAllowIt(String message, String reason) {

@@ -9,6 +9,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
+import consul.launcher.testkit.HostileNames;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,19 @@ class RecoveryPlanTest {
                   consul-launcher recovery apply HASH
                 """;
         assertEquals(expected.replace("HASH", plan.hash()), plan.text());
+    }
+
+    @Test
+    void noNameOfASurvivorControlsTheScreen() {
+        for (String name : HostileNames.all().toList()) {
+            Scene scene = Scene.of("abdec").dead("a").dead("b").dead("d").survivor("e", 5, 120);
+            scene.forgotten("e")
+                    .member("e", Scene.member(name, Scene.id("e"), Scene.address("e"), Member.Status.ALIVE));
+            scene.answer("e", Scene.report(name, Scene.id("e"), Scene.address("e"), scene.raft(5, 120)));
+            scene.purged("e");
+
+            HostileNames.assertHarmless(scene.plan().text());
+        }
     }
 
     @Test

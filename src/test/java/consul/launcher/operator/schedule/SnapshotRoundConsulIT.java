@@ -254,6 +254,17 @@ final class SnapshotRoundConsulIT {
         }
     }
 
+    @Test
+    void namesOnlyTheFirstFolderOfAKey() throws IOException {
+        start("1h");
+        ask("PUT", "/v1/kv/sessions/s3cret", "");
+        ask("PUT", "/v1/kv/sessions/another", "");
+
+        try (ScratchDirectory scratch = ScratchDirectory.create(settings().environment())) {
+            assertEquals(List.of("key sessions/"), new ExistingData(agent).find(scratch));
+        }
+    }
+
     private void cause(Fault fault) throws IOException {
         Path marker = store().resolve(ClusterMarker.OWNER);
         switch (fault) {

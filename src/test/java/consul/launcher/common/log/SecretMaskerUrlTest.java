@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Passwords and tokens in URLs.
-class UrlMaskerTest {
+class SecretMaskerUrlTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
@@ -29,7 +29,7 @@ class UrlMaskerTest {
             host:8500                  | host:8500
             """)
     void hidesUserInfoAndQuery(String url, String shown) {
-        assertEquals(shown, UrlMasker.of(url));
+        assertEquals(shown, SecretMasker.url(url));
     }
 
     @ParameterizedTest
@@ -42,8 +42,8 @@ class UrlMaskerTest {
             :// and ://PW@x                             | :// and ://***@x
             """)
     void hidesThemInEveryUrlOfAText(String text, String shown) {
-        assertEquals(shown, UrlMasker.inText(text));
-        assertEquals(shown, UrlMasker.inText(shown), "what is masked stays as it is");
+        assertEquals(shown, SecretMasker.urlsIn(text));
+        assertEquals(shown, SecretMasker.urlsIn(shown), "what is masked stays as it is");
     }
 
     @Test
@@ -56,7 +56,7 @@ class UrlMaskerTest {
                 password.append(alphabet.charAt(random.nextInt(alphabet.length())));
             }
             String url = "http://user:" + password + "~@host:8500/path";
-            for (String shown : new String[] {UrlMasker.of(url), UrlMasker.inText("X is '" + url + "': no")}) {
+            for (String shown : new String[] {SecretMasker.url(url), SecretMasker.urlsIn("X is '" + url + "': no")}) {
                 assertFalse(shown.contains("~") || shown.contains("user"), () -> url + " became " + shown);
             }
         }

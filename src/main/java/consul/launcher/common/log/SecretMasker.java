@@ -1,22 +1,20 @@
-package consul.launcher.agent.command;
+package consul.launcher.common.log;
 
-import consul.launcher.agent.config.Flag;
-import consul.launcher.common.log.UrlMasker;
-import consul.launcher.common.settings.Variables;
-import consul.launcher.common.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
-/// Masks the secrets in a command line. Gossip keys, `-hcl` fragments, tokens, passwords and cloud credentials are
-/// replaced by `***`, both as separate arguments and inside longer ones, such as a shell script. It may mask too much,
-/// since it doesn't check whether Consul would read an argument as a flag.
+/// Replaces secrets by `***`: the user info and the query of URLs, and gossip keys, `-hcl` fragments, tokens, passwords
+/// and cloud credentials in command lines, both as separate arguments and inside longer ones, such as a shell script.
+/// It may mask too much, since it doesn't check whether Consul would read an argument as a flag.
 public final class SecretMasker {
 
-    static final String HIDDEN = "***";
+    private static final String HIDDEN = "***";
+    private static final String SCHEME_END = "://";
+
+    /// A URL without its scheme, which needs no mask. Searching for the scheme too would take quadratic time.
+    private static final Pattern URL = Pattern.compile("://\\S*");
 
     private static final String SECRET = "(?:secret|token|passw|credential)";
 
@@ -44,43 +42,23 @@ public final class SecretMasker {
             pattern("(?<!" + KEY + ")(?!tag_key(?!" + KEY + "))(?=" + KEY + "*(?:key|encrypt(?!" + KEY + ")|" + SECRET
                     + "))(" + KEY + "++[\"' ]*+[=:])" + VALUE));
 
-    /// Where the user writes whole flags.
-    private static final List<Origin> OF_USER = List.of(
-            Origin.argument(),
-            Origin.variable(Variables.CONSUL_BIND.name()),
-            Origin.variable(Variables.CONSUL_CLIENT.name()));
+    private static final String SWITCH = "\\w++ *= *(?:true|false)(?=[\\s,}]|$)";
+    private static final String FILE = "\\w+_(?:file|path) *= *\"[\\w./-]*\"";
+
+    /// In HCL, booleans, file names and the key of an EC2 tag are not secret, whatever words they contain.
+    private static final Pattern HARMLESS = Pattern.compile("(?<!\\w)(?:" + SWITCH + "|" + FILE + "|tag_key=)");
+
+    /// Parts of the names of secrets, keys whose values are free text such as commands and headers, and escapes that
+    /// could spell either.
+    private static final Pattern SUSPECT = Pattern.compile(
+            "encrypt|key|secret|token|passw|credential|auth|licen|jwt|pem|submission_url"
+                    + "|header|body|args|handler|script|\\\\[ux0-7]",
+            Pattern.CASE_INSENSITIVE);
 
     private SecretMasker() {}
 
     private static Pattern pattern(String regex) {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-    }
-
-    /// The same flags, masked. An `-hcl` text that the launcher has derived is kept, unless it may hold a secret.
-    public static List<Flag> flags(List<Flag> flags) {
-        List<Flag> ofUser = flags(flags, SecretMasker::words);
-        List<Flag> derived = flagsForPrograms(flags);
-        return IntStream.range(0, flags.size())
-                .mapToObj(i -> (OF_USER.contains(flags.get(i).origin()) ? ofUser : derived).get(i))
-                .toList();
-    }
-
-    /// The same flags, masked as by [#wordsForPrograms].
-    public static List<Flag> flagsForPrograms(List<Flag> flags) {
-        return flags(flags, SecretMasker::wordsForPrograms);
-    }
-
-    /// Masks all words together, since a secret may be the word after its flag, and then groups them into flags again.
-    private static List<Flag> flags(List<Flag> flags, UnaryOperator<List<String>> mask) {
-        List<String> words = mask.apply(Flag.wordsOf(flags));
-        List<Flag> masked = new ArrayList<>();
-        int start = 0;
-        for (Flag flag : flags) {
-            int end = start + flag.words().size();
-            masked.add(new Flag(words.subList(start, end), flag.origin()));
-            start = end;
-        }
-        return masked;
     }
 
     /// Masks the words of any command.
@@ -111,11 +89,17 @@ public final class SecretMasker {
             String word = words.get(i);
             boolean followsFlag = i > 0 && words.get(i - 1).matches("--?hcl");
             boolean isHcl = followsFlag || word.startsWith("-hcl=") || word.startsWith("--hcl=");
-            if (isHcl && !HclSecrets.mayBeIn(word)) {
+            if (isHcl && !mayHoldSecret(word)) {
                 shown.set(i, word);
             }
         }
         return shown;
+    }
+
+    /// The text of an `-hcl` flag isn't parsed, since a text with a syntax error can hold a secret too.
+    private static boolean mayHoldSecret(String hcl) {
+        String rest = HARMLESS.matcher(hcl).replaceAll("");
+        return SUSPECT.matcher(rest).find() || !urlsIn(hcl).equals(hcl);
     }
 
     static String inside(String word) {
@@ -123,6 +107,34 @@ public final class SecretMasker {
         for (Pattern secret : INSIDE) {
             shown = secret.matcher(shown).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
         }
-        return UrlMasker.inText(shown);
+        return urlsIn(shown);
+    }
+
+    /// Masks the user info and the query of one URL, with or without its scheme. It need not be well-formed.
+    public static String url(String url) {
+        int scheme = url.indexOf(SCHEME_END);
+        int start = scheme < 0 ? 0 : scheme + SCHEME_END.length();
+        String prefix = url.substring(0, start);
+        String rest = url.substring(start);
+        if (rest.matches("(?s)[^?#]*[?#].*@.*")) {
+            // Either the password has a question mark or the query has an @, so any part may be secret.
+            return prefix + HIDDEN;
+        }
+        String withoutUser = rest.replaceFirst("(?s)^.*@", HIDDEN + "@");
+        return prefix + withoutUser.replaceFirst("(?s)([?#]).*", "$1" + HIDDEN);
+    }
+
+    /// Masks every URL in a text: each word with `://` in it.
+    public static String urlsIn(String text) {
+        return URL.matcher(text).replaceAll(url -> Matcher.quoteReplacement(urlInText(url.group())));
+    }
+
+    /// If the query is masked already, the punctuation behind it stays.
+    private static String urlInText(String word) {
+        int maskedQuery = word.indexOf("?" + HIDDEN);
+        if (maskedQuery < 0) {
+            return url(word);
+        }
+        return url(word.substring(0, maskedQuery)) + word.substring(maskedQuery);
     }
 }
