@@ -12,7 +12,7 @@ body:
     id: doctor
     attributes:
       label: Output of `consul-launcher doctor` in the container
-      description: It shows no secrets. If the container doesn't stay up, the first 50 lines of its log instead.
+      description: It shows names, ids and addresses, but no secrets. If the container doesn't stay up, give the first 50 lines of its log instead. Read Consul's own lines there first, since they may quote your files and health checks.
       render: text
     validations:
       required: true
