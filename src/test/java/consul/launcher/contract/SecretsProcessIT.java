@@ -93,18 +93,32 @@ final class SecretsProcessIT extends WithScenario {
         assertEquals(List.of(), Unchecked.list(scenario.config()));
     }
 
+    @Test
+    @NeedsRoot
+    void areInTheConfigurationDirectoryIfMemoryIsFull() {
+        scenario.prepared("mount -t tmpfs -o size=4k tmpfs /dev/shm", "echo >/dev/shm/filler")
+                .with("CONSUL_ENCRYPT", KEY);
+
+        assertTrue(configFiles(scenario.run("agent")).getFirst().startsWith(scenario.config()));
+    }
+
     /// Consul lets a later file win.
-    @ParameterizedTest
-    @CsvSource({"consul.json, '{}', true", "consul.json, '{\"encrypt\": \"\"}', false"})
-    void comeBeforeTheUsersFilesUnlessAnEarlyOneWouldEmptyThem(String name, String text, boolean isFirst)
-            throws IOException {
-        Files.writeString(scenario.config().resolve(name), text);
+    @Test
+    void comeBeforeTheUsersFilesAndOnlyThoseThatAnEarlyOneEmptiesAfterThemToo() throws IOException {
+        Files.writeString(scenario.config().resolve("base.json"), "{\"encrypt\": \"\"}");
+        scenario.with("CONSUL_ENCRYPT", KEY)
+                .with("CONSUL_ACL_DEFAULT_TOKEN", TOKEN)
+                .with("CONSUL_LAUNCHER_MODE", "exec");
 
-        Outcome outcome = scenario.with("CONSUL_ENCRYPT", KEY).run("agent");
+        Outcome outcome = scenario.run("agent", "-config-dir=" + scenario.config());
 
-        int secrets =
-                outcome.argv().indexOf("-config-file=" + configFiles(outcome).getFirst());
-        assertEquals(isFirst, secrets < outcome.argv().indexOf("-config-dir=" + scenario.config()), outcome::toString);
+        assertEquals("-config-file=" + file(), outcome.argv().get(1));
+        Path last = configFiles(outcome).getLast();
+        assertEquals("-config-file=" + last, outcome.argv().getLast());
+        assertEquals("{\"encrypt\":\"" + KEY + "\"}\n", Files.readString(last));
+
+        scenario.with("CONSUL_LOCAL_CONFIG", "{\"encrypt\": \"\"}");
+        assertEquals(1, configFiles(scenario.run("agent")).size(), "a late empty key wins");
     }
 
     @Test

@@ -279,11 +279,10 @@ public final class ExplicitSettings {
                 .toList();
     }
 
-    /// Whether an early file has an empty value for any of these generated keys.
-    public boolean isEmptiedEarly(List<String> keys) {
-        return keys.stream()
-                .flatMap(key -> KeyNames.emptying(key).stream())
-                .anyMatch(ofFiles().emptiedEarly()::contains);
+    /// Whether an early file has an empty value for a generated key, and no late one has.
+    public boolean isEmptiedOnlyEarly(String key) {
+        return emptied(key).isEmpty()
+                && KeyNames.emptying(key).stream().anyMatch(ofFiles().emptiedEarly()::contains);
     }
 
     /// How many keys of node metadata are set.

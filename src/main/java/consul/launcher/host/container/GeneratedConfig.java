@@ -2,6 +2,7 @@ package consul.launcher.host.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.variable.Secret;
 import java.util.ArrayList;
@@ -9,14 +10,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The part of Consul's configuration that comes from the variables for secrets, ACLs and TLS.
 ///
 /// @param settings texts, numbers and booleans that are no secret, by their path, such as `acl.enabled`
 /// @param tlsFiles each has one of the names below as its key
-public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settings, List<Secret> tlsFiles) {
+/// @param refilled the keys that Consul must read again after the user's files, one of which empties them
+public record GeneratedConfig(
+        List<Secret> secrets, Map<String, JsonNode> settings, List<Secret> tlsFiles, List<String> refilled) {
 
     public static final String AUTHORITY = "ca.pem";
     public static final String CERTIFICATE = "cert.pem";
@@ -24,7 +27,7 @@ public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settin
 
     /// An empty one, to be filled.
     public GeneratedConfig() {
-        this(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>());
+        this(new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     /// The paths of all settings and secrets.
@@ -37,20 +40,14 @@ public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settin
         return settings.isEmpty() && secrets.isEmpty();
     }
 
-    public GeneratedConfig without(Set<String> keys) {
-        Map<String, JsonNode> otherSettings = new LinkedHashMap<>(settings);
-        otherSettings.keySet().removeAll(keys);
-        return new GeneratedConfig(
-                secrets.stream().filter(it -> !keys.contains(it.key())).toList(), otherSettings, tlsFiles);
-    }
-
     List<Secret> secretsAndFiles() {
         return Stream.concat(secrets.stream(), tlsFiles.stream()).toList();
     }
 
     /// The same entries, with the values that a later reading has for them.
     GeneratedConfig updatedBy(GeneratedConfig later) {
-        return new GeneratedConfig(updated(secrets, later.secrets), settings, updated(tlsFiles, later.tlsFiles));
+        return new GeneratedConfig(
+                updated(secrets, later.secrets), settings, updated(tlsFiles, later.tlsFiles), refilled);
     }
 
     private static List<Secret> updated(List<Secret> old, List<Secret> later) {
@@ -61,10 +58,12 @@ public record GeneratedConfig(List<Secret> secrets, Map<String, JsonNode> settin
                 .toList();
     }
 
-    String json() {
+    /// The configuration of these keys.
+    String json(List<String> keys) {
+        Map<String, JsonNode> values = new HashMap<>(settings);
+        secrets.forEach(secret -> values.put(secret.key(), TextNode.valueOf(secret.value())));
         ObjectNode root = Json.newObject();
-        settings.forEach((key, value) -> put(root, key, value));
-        secrets.forEach(secret -> put(root, secret.key(), root.textNode(secret.value())));
+        keys.forEach(key -> put(root, key, Objects.requireNonNull(values.get(key))));
         return root.toString();
     }
 

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 public record GeneratedFiles(Path directory, int launcherUid) {
 
     public static final String SECRETS = "secrets.json";
+    public static final String REFILLED = "refilled.json";
     public static final String CHECKS = "checks.json";
 
     /// The file that held the secrets in the configuration directory, up to format 8.
@@ -24,17 +25,23 @@ public record GeneratedFiles(Path directory, int launcherUid) {
 
     private static final String PREFIX = "consul-launcher-";
 
+    /// Enough bytes for the secrets and a bundle of authorities.
+    private static final long ROOM = 1 << 20;
+
     /// Containers may share `/dev/shm` and have the same paths, so the name includes the container's mount namespace.
     /// Within a container, only one agent at a time has a data directory.
     ///
     /// @param proc `/proc`, beside which `dev` is
-    /// @param config is used in a container without `/dev/shm`. Consul doesn't read its subdirectories
+    /// @param config is used where `/dev/shm` has no room. Consul doesn't read its subdirectories
     public static GeneratedFiles of(Path proc, int launcherUid, Path config, Path data) {
-        Path memory = proc.resolveSibling("dev/shm");
-        Path parent = Files.isWritable(memory) ? memory : config.toAbsolutePath();
         String agent = Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
         String name = PREFIX + mountNamespace(proc) + "-" + launcherUid + "-" + agent;
-        return new GeneratedFiles(parent.resolve(name), launcherUid);
+        Path memory = proc.resolveSibling("dev/shm");
+        Path onDisk = config.toAbsolutePath().resolve(name);
+        boolean hasRoom = Files.isWritable(memory) && memory.toFile().getUsableSpace() >= ROOM;
+        // A running agent keeps its directory, whatever room there is later.
+        boolean isInMemory = Files.exists(memory.resolve(name)) || (hasRoom && !Files.exists(onDisk));
+        return new GeneratedFiles(isInMemory ? memory.resolve(name) : onDisk, launcherUid);
     }
 
     private static String mountNamespace(Path proc) {

@@ -51,7 +51,10 @@ public final class PassedSecrets implements SetupStep.Change {
         for (Secret pem : content.tlsFiles()) {
             files.write(pem.key(), pem.value(), reader);
         }
-        files.write(GeneratedFiles.SECRETS, content.json(), reader);
+        files.write(GeneratedFiles.SECRETS, content.json(content.keys()), reader);
+        if (!content.refilled().isEmpty()) {
+            files.write(GeneratedFiles.REFILLED, content.json(content.refilled()), reader);
+        }
     }
 
     private static void logChange(Secret secret, Log log) {

@@ -5,39 +5,45 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A command line: the launcher's words, then the user's arguments, which are passed on unchanged.
 ///
 /// @param leading the launcher's words: the tool that changes the user, the program, its derived flags
 /// @param tail the last of the user's arguments
+/// @param trailing the launcher's flags that must follow the user's
 /// @param environment variables to set on top of the launcher's own
-public record ExecCommand(List<String> leading, List<String> tail, Map<String, String> environment) {
+public record ExecCommand(
+        List<String> leading, List<String> tail, List<String> trailing, Map<String, String> environment) {
 
     public ExecCommand {
         leading = List.copyOf(leading);
         tail = List.copyOf(tail);
+        trailing = List.copyOf(trailing);
         environment = Map.copyOf(environment);
+    }
+
+    public ExecCommand(List<String> leading, List<String> tail, Map<String, String> environment) {
+        this(leading, tail, List.of(), environment);
     }
 
     /// The whole command.
     public List<String> words() {
-        List<String> words = new ArrayList<>(leading);
-        words.addAll(tail);
-        return words;
+        return Stream.of(leading, tail, trailing).flatMap(List::stream).toList();
     }
 
-    /// With further words at its end. Only for a supervised command, which needs no [#script].
+    /// With further words at its end.
     public ExecCommand followedBy(List<String> more) {
-        List<String> longer = new ArrayList<>(tail);
+        List<String> longer = new ArrayList<>(trailing);
         longer.addAll(more);
-        return new ExecCommand(leading, longer, environment);
+        return new ExecCommand(leading, tail, longer, environment);
     }
 
     /// With further variables.
     public ExecCommand with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(environment);
         all.putAll(more);
-        return new ExecCommand(leading, tail, all);
+        return new ExecCommand(leading, tail, trailing, all);
     }
 
     /// The shell code by which the starter script becomes the command. The script refers to the starter's own `$@`
@@ -52,7 +58,8 @@ public record ExecCommand(List<String> leading, List<String> tail, Map<String, S
         for (String word : leading) {
             script.append(ShellWords.quoted(word) + " ");
         }
-        script.append("\"$@\"\n");
-        return script.toString();
+        script.append("\"$@\"");
+        trailing.forEach(word -> script.append(" " + ShellWords.quoted(word)));
+        return script + "\n";
     }
 }

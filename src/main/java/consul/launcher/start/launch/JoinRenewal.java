@@ -115,6 +115,6 @@ final class JoinRenewal {
 
         Map<String, String> environment = new HashMap<>(planned.environment());
         environment.keySet().removeAll(first.environment().keySet());
-        return new ExecCommand(words, planned.tail(), environment);
+        return new ExecCommand(words, planned.tail(), planned.trailing(), environment);
     }
 }

@@ -88,9 +88,7 @@ final class AgentPlanner {
 
         // What the container needs for it.
         Privileges user = container.user();
-        GeneratedConfig passed =
-                generated.without(agent.explicit().ofFiles().emptied().keySet());
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, passed);
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.
@@ -112,14 +110,18 @@ final class AgentPlanner {
         servers.explain(diagnostics);
         Host host = host(network(agent, instance, rule), data, servers.addresses());
         var builder = new AgentCommandBuilder(agent, identity, host, diagnostics);
-        List<Flag> paths = directoryFlags(setup);
-        if (agent.isClusterMember() && !passed.isEmpty()) {
-            // The user's files come later, and so win. But an empty key in an early one must not undo a variable.
-            int position = agent.explicit().isEmptiedEarly(passed.keys()) ? paths.size() : 0;
-            paths.add(
-                    position, Flag.of(Origin.byDefault("what the variables set"), files.flag(GeneratedFiles.SECRETS)));
+        List<Flag> first = directoryFlags(setup);
+        List<Flag> last = new ArrayList<>();
+        if (agent.isClusterMember() && !generated.isEmpty()) {
+            // Before the user's files, which thus win.
+            Origin origin = Origin.byDefault("what the variables set");
+            first.addFirst(Flag.of(origin, files.flag(GeneratedFiles.SECRETS)));
+            if (!generated.refilled().isEmpty()) {
+                List<Flag> afterFiles = agent.explicit().arguments().takesMoreFlags() ? last : first;
+                afterFiles.add(Flag.of(origin, files.flag(GeneratedFiles.REFILLED)));
+            }
         }
-        List<Flag> flags = builder.build(paths);
+        List<Flag> flags = builder.build(first);
 
         // What the user should know about it.
         var advice = new AgentAdvice(agent, user, diagnostics);
@@ -134,16 +136,16 @@ final class AgentPlanner {
                 .map(it -> new SafeguardRules(agent, it, identity, /* derivesFlags= */ true))
                 .map(SafeguardRules::decide)
                 .orElse(Safeguards.NONE);
-        List<Flag> deferral = newServer.deferralOfBootstrap(safeguards);
+        last.addAll(newServer.deferralOfBootstrap(safeguards));
 
         var invocation = new LaunchPlan.Invocation(
                 /* startsAgent= */ true,
                 settings.container().mode(),
                 PROGRAM,
-                Stream.concat(flags.stream(), deferral.stream()).toList(),
+                Stream.concat(flags.stream(), last.stream()).toList(),
                 user,
                 setup.steps(),
-                execution(user, flags).followedBy(Flag.wordsOf(deferral)).with(servers.environment()));
+                execution(user, flags).followedBy(Flag.wordsOf(last)).with(servers.environment()));
         Optional<String> refusal = agent.refusalToRejoin(data, context.clock().instant());
         var membership = new LaunchPlan.Membership(
                 identity, Optional.of(servers), protectionSetup, safeguards, room.memory(), refusal);

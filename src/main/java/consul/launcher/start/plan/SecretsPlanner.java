@@ -27,6 +27,7 @@ public record SecretsPlanner(
     public GeneratedConfig plan() {
         GeneratedConfig config = generate();
         reportEmptiedKeys(config);
+        config.keys().stream().filter(agent.explicit()::isEmptiedOnlyEarly).forEach(config.refilled()::add);
         return config;
     }
 

@@ -24,7 +24,7 @@ final class GeneratedConfigTest {
     }
 
     private static Object parsed(Secret... secrets) throws IOException {
-        return new ObjectMapper()
-                .readValue(new GeneratedConfig(List.of(secrets), Map.of(), List.of()).json(), Map.class);
+        var config = new GeneratedConfig(List.of(secrets), Map.of(), List.of(), List.of());
+        return new ObjectMapper().readValue(config.json(config.keys()), Map.class);
     }
 }

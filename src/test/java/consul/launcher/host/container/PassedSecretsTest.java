@@ -95,7 +95,8 @@ final class PassedSecretsTest {
     }
 
     private static GeneratedConfig gossipKey(String key) {
-        return new GeneratedConfig(List.of(new Secret("encrypt", key, "CONSUL_ENCRYPT_FILE")), Map.of(), List.of());
+        return new GeneratedConfig(
+                List.of(new Secret("encrypt", key, "CONSUL_ENCRYPT_FILE")), Map.of(), List.of(), List.of());
     }
 
     private PassedSecrets passed(GeneratedConfig config) {
@@ -115,7 +116,8 @@ final class PassedSecretsTest {
         return new GeneratedConfig(
                 List.of(new Secret("acl.tokens.agent", token, "CONSUL_ACL_AGENT_TOKEN_FILE")),
                 Map.of(),
-                List.of(new Secret(GeneratedConfig.KEY, key, "CONSUL_TLS_KEY_FILE")));
+                List.of(new Secret(GeneratedConfig.KEY, key, "CONSUL_TLS_KEY_FILE")),
+                List.of());
     }
 
     private Path file() {
