@@ -78,9 +78,11 @@ public record HealthFile(Path directory, ProcessIdentity owner) {
         Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /// False for a link: the launcher may run as root, and Consul's user may have linked this name to another file.
+    /// False for a larger file, whose end would stay. False for a link too: the launcher may run as root, and Consul's
+    /// user may have linked this name to another file.
     private static boolean mayOverwrite(Path file) throws IOException {
         return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.size(file) <= SIZE
                 && Files.isWritable(file)
                 && Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS)
                         .equals(1);

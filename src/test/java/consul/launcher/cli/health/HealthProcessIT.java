@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import consul.launcher.common.time.Timed;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.Running;
+import consul.launcher.watch.health.AgentCondition;
+import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +45,25 @@ final class HealthProcessIT {
         keep("fail", SELF, 20);
 
         assertEquals(new Running.Finished(1, "not healthy: why\n", ""), health());
+    }
+
+    @Test
+    void doesNotAnswerFromAHugeFile() throws IOException {
+        String text = "fail %s %s true WORKING 0\n%s\n".formatted(SELF.pid(), SELF.startTicks(), "x".repeat(1 << 20));
+        Files.writeString(data.resolve(HealthFile.NAME), text);
+
+        assertStartsJvm();
+    }
+
+    @Test
+    void answersAgainOnceTheLauncherHasReplacedAHugeFile() throws IOException {
+        Files.writeString(data.resolve(HealthFile.NAME), "x".repeat(1 << 20));
+        Instant now = Instant.now();
+
+        new HealthFile(data, SELF).publish(new HealthCheck(true, new Timed<>(AgentCondition.WORKING, now)), now);
+
+        assertEquals(256, Files.size(data.resolve(HealthFile.NAME)));
+        health().exits(0);
     }
 
     @Test
