@@ -45,6 +45,40 @@ final class DirectoriesProcessIT extends WithScenario {
         assertTrue(ownerAndMode(data.resolve("raft")).startsWith(CONSUL));
     }
 
+    @Test
+    @NeedsRoot
+    void createsRaftForConsulsUserAlone() {
+        scenario.runs("agent -server").exits(0);
+
+        assertEquals(CONSUL + " 700", ownerAndMode(scenario.data().resolve("raft")));
+    }
+
+    @Test
+    void leavesRaftToConsulWithoutPermissionManagement() {
+        scenario.with("CONSUL_DISABLE_PERM_MGMT", "1").runs("agent -server").exits(0);
+
+        assertFalse(Files.exists(scenario.data().resolve("raft")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @NeedsRoot
+    void closesAnOpenRaftAndItsCopiesToOtherUsers(boolean asRoot) throws IOException {
+        List<Path> directories =
+                List.of(scenario.data().resolve("raft"), scenario.data().resolve("raft-before-0a"));
+        for (Path directory : directories) {
+            Scenario.chown(Files.createDirectory(directory), Scenario.CONSUL_UID, Scenario.CONSUL_GID);
+        }
+        scenario.owned(Scenario.CONSUL_UID, Scenario.CONSUL_GID);
+        if (!asRoot) {
+            scenario.as(Scenario.CONSUL_UID, Scenario.CONSUL_GID);
+        }
+
+        scenario.runs("agent -server").exits(0);
+
+        directories.forEach(directory -> assertEquals(CONSUL + " 700", ownerAndMode(directory)));
+    }
+
     @ParameterizedTest
     @CsvSource({"CONSUL_DATA_DIR, /below", "CONSUL_CONFIG_DIR, /below", "CONSUL_DATA_DIR, ''"})
     @DisplayName("rule 8: a directory that can't be is one error with path, variable and way out, exit code 1")

@@ -2,6 +2,7 @@ package consul.launcher.start.launch;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.DataDamage;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
@@ -14,6 +15,7 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.DataDirectoryLock;
+import consul.launcher.host.container.RaftPermissions;
 import consul.launcher.host.container.RaftStoreLock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.process.ProcessIdentity;
@@ -127,6 +129,21 @@ public final class DataDirectory implements AutoCloseable {
         problems(data, plan.membership().identity()).forEach(problem -> log.warn(problem.line()));
         finishInterruptedRecovery();
         markNewServer();
+    }
+
+    /// Closes a server's raft data to other users. Call it once Consul's user owns the directory.
+    void restrictRaft() {
+        boolean isServer = plan.role().equals(Optional.of(AgentRole.SERVER));
+        if (!isServer || !context.settings().container().managesPermissions()) {
+            return;
+        }
+        Path raft = data.resolve("raft");
+        try {
+            new RaftPermissions(plan.invocation().privileges(), context.runner()).restrict(raft);
+        } catch (IOException e) {
+            log.warn("can't close " + raft + " to other users (" + FileErrors.describe(e)
+                    + "): give it to Consul's user, with mode 700");
+        }
     }
 
     /// The file that `ready` reads. It is always in the configured directory, even if Consul has its data elsewhere.

@@ -145,6 +145,7 @@ public final class RunCommand {
                 apply(step);
             }
         }
+        data.restrictRaft();
         new CheckHandover(plan, context).finish();
         new TokenHandover(plan, log).run();
         return true;
