@@ -204,7 +204,6 @@ final class SecureSettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             {"ports": {"https": -1}}                   | ports.https
             {"ports": {"grpc": 8501}}                  | ports.https
-            {"verify_incoming": true}                  | CONSUL_CLIENT_CERT
             """)
     void namesWhatKeepsStrictServersFromAskingEachOther(String configuration, String remedy) {
         variables.put("CONSUL_SERVER_ACCESS", "strict");

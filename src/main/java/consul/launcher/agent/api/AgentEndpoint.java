@@ -52,16 +52,24 @@ final class AgentEndpoint {
         };
     }
 
-    /// The endpoint for [RequestRoute#VERIFIED_SERVER]. It trusts only `CONSUL_TLS_CA`, and expects the other server to
-    /// have the same DNS name as this server's certificate.
+    /// The endpoint for [RequestRoute#VERIFIED_SERVER]. It trusts only `CONSUL_TLS_CA`. A server expects the DNS
+    /// name of its own certificate, and shows that certificate if asked for one. A client takes any server's name.
     static AgentEndpoint ofServer(Address.Tcp address, ConsulApiSettings settings) throws TlsException {
-        List<X509Certificate> authorities = certificates(settings.security(), Variables.CONSUL_TLS_CA);
-        X509Certificate own =
-                certificates(settings.security(), Variables.CONSUL_TLS_CERT).getFirst();
+        SecuritySettings security = settings.security();
+        List<X509Certificate> authorities = certificates(security, Variables.CONSUL_TLS_CA);
         ClientCertificate certificate = ClientCertificate.read(settings.tls());
+        if (security.usesAutoEncrypt()) {
+            Http http = Tls.clientOfAnyServer(authorities, certificate, address.host());
+            return new AgentEndpoint(http, urlWithHost(address, "server"), new ApiTokens(settings), certificate);
+        }
+        List<X509Certificate> own = certificates(security, Variables.CONSUL_TLS_CERT);
+        Optional<String> key = security.read(Variables.CONSUL_TLS_KEY).value();
+        if (settings.tls().certificate().isEmpty() && key.isPresent()) {
+            certificate = ClientCertificate.ofServer(own, key.get());
+        }
         Http http = Tls.client(authorities, certificate, address.host());
-        return new AgentEndpoint(
-                http, urlWithHost(address, CertificateNames.ofServers(own)), new ApiTokens(settings), certificate);
+        String url = urlWithHost(address, CertificateNames.ofServers(own.getFirst()));
+        return new AgentEndpoint(http, url, new ApiTokens(settings), certificate);
     }
 
     private static List<X509Certificate> certificates(SecuritySettings security, Variable<String> variable)

@@ -7,6 +7,7 @@ import consul.launcher.agent.api.ApiAnswer.Unreachable;
 import consul.launcher.common.http.Http;
 import consul.launcher.common.http.HttpException;
 import consul.launcher.common.http.HttpResponse;
+import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.json.JsonList;
@@ -19,6 +20,7 @@ import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Problem;
 import java.io.IOException;
 import java.io.Reader;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -42,6 +44,9 @@ final class AgentTransport {
     /// the agent is busy.
     private static final Duration OTHER_HOST_CONNECTION = Duration.ofSeconds(3);
 
+    /// The HTTP status for a request that needs TLS.
+    private static final int UPGRADE_REQUIRED = 426;
+
     /// Converts a response, or its body, to a value.
     interface Parser<S, T> {
         T parse(S source) throws IOException, JsonException;
@@ -59,7 +64,8 @@ final class AgentTransport {
     private final RequestRoute route;
     private final DeniedRequests denials;
 
-    /// The transport to try if the other server refuses the connection or denies the token.
+    /// The transport to the other server's HTTPS port. It takes the tokens, and requests that are refused or denied
+    /// here.
     private final Optional<AgentTransport> fallback;
 
     /// @param timeout for the connection, and again for the response, unless a request has its own
@@ -100,15 +106,14 @@ final class AgentTransport {
         return location.current();
     }
 
-    /// A transport to the agent on another host, with the same port, token and certificates. A server that has a
-    /// management token and TLS certificates falls back to the other server's HTTPS port if that fails. With
-    /// `CONSUL_SERVER_ACCESS=strict` it uses only HTTPS.
+    /// A transport to the agent on another host, with the same port, token and certificates. If the servers have HTTPS,
+    /// tokens are sent [only there][#byHttps]. With `CONSUL_SERVER_ACCESS=strict`, so are all requests.
     AgentTransport at(String host, Duration limit) {
         Address.Tcp other = switch (address()) {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
-        if (!security().hasServerSecrets()) {
+        if (!security().serversHaveHttps()) {
             return to(other, limit, RequestRoute.OTHER_HOST, Optional.empty());
         }
         Address https =
@@ -168,7 +173,7 @@ final class AgentTransport {
 
     /// Copies the response into a file. The timeout says how long the transfer may stall.
     ApiAnswer<Path> download(ApiRequest request, Path file, LongConsumer progress) {
-        return withEachToken(request, (http, call, limit) -> {
+        return exchange(request, (http, call, limit) -> {
             HttpResponse response = http.download(call, file, limit, progress);
             return transferred(request, response, file);
         });
@@ -176,47 +181,88 @@ final class AgentTransport {
 
     /// Sends a file as the request's body. The timeout says how long the transfer may stall.
     ApiAnswer<Path> upload(ApiRequest request, Path file, LongConsumer progress) {
-        return withEachToken(request, (http, call, limit) -> {
+        return exchange(request, (http, call, limit) -> {
             HttpResponse response = http.upload(call, file, limit, progress);
             return transferred(request, response, file);
         });
     }
 
     <T> ApiAnswer<T> send(ApiRequest request, Parser<Response, T> parser) {
-        return withEachToken(
+        return exchange(
                 request,
                 (http, call, limit) -> http.stream(call, limit, response -> answer(request, response, parser)));
     }
 
-    /// Sends the request with each token in turn, and then by the fallback route. It is repeated only after a denial or
-    /// a refused connection, because in those cases the agent has changed nothing.
-    private <T> ApiAnswer<T> withEachToken(ApiRequest request, Attempt<T> attempt) {
+    /// A request is repeated only after a denial or a refused connection, since the agent has then changed nothing.
+    private <T> ApiAnswer<T> exchange(ApiRequest request, Attempt<T> attempt) {
         try {
-            AgentEndpoint endpoint = endpoints.current();
-            Http http = route == RequestRoute.LOCAL_AGENT
-                    ? endpoint.http()
-                    : endpoint.http().connectingWithin(OTHER_HOST_CONNECTION);
-            ApiAnswer<T> answer = new Denied<>(request.rule());
-            for (String token : endpoint.tokens().forRequest(request, route)) {
-                if (denials.isStillDenied(request, token, this)) {
-                    continue;
-                }
-                answer = attempt.send(http, endpoint.toHttp(request, token), timeoutOf(request));
-                denials.note(request, token, answer);
-                if (!(answer instanceof Denied)) {
-                    return answer;
-                }
+            if (fallback.isPresent() && wouldExposeToken(request)) {
+                return byHttps(fallback.get(), request, attempt);
             }
-            return byFallback(request, attempt).orElse(answer);
+            ApiAnswer<T> answer = withEachToken(request, attempt);
+            return answer instanceof Denied ? byFallback(request, attempt).orElse(answer) : answer;
         } catch (IOException e) {
-            boolean isRefused = e instanceof HttpException failure && failure.kind() == HttpException.Kind.REFUSED;
-            return isRefused ? byFallback(request, attempt).orElseGet(() -> unreachable(e)) : unreachable(e);
+            return isRefused(e) ? byFallback(request, attempt).orElseGet(() -> unreachable(e)) : unreachable(e);
         }
+    }
+
+    private boolean wouldExposeToken(ApiRequest request) throws TlsException {
+        boolean isPlain = address() instanceof Address.Tcp tcp && !tcp.https();
+        List<String> tokens = endpoints.current().tokens().forRequest(request, route);
+        return isPlain && !tokens.equals(List.of(ApiTokens.NONE));
+    }
+
+    /// An agent that answers only by plain HTTP gets no token, unless the cluster is just turning TLS on. It counts as
+    /// refusing, so that callers go on to ask it what needs no token, such as its datacenter.
+    private <T> ApiAnswer<T> byHttps(AgentTransport https, ApiRequest request, Attempt<T> attempt) throws IOException {
+        try {
+            return https.withEachToken(request, attempt);
+        } catch (IOException e) {
+            ApiAnswer<T> failure = https.unreachable(e);
+            if (!isRefused(e) || liveness(ApiRequest.get("/")) != ApiLiveness.ALIVE) {
+                return failure;
+            }
+            // Consul opens both ports before it answers at either, so a server that is starting can't pass this.
+            if (security().isTurningTlsOn() && https.isPortClosed()) {
+                return withEachToken(request, attempt);
+            }
+            return new Refused<>(UPGRADE_REQUIRED, "no token is sent by plain HTTP, and " + failure.describe());
+        }
+    }
+
+    private boolean isPortClosed() {
+        return address() instanceof Address.Tcp tcp
+                && TcpProbe.port(new InetSocketAddress(tcp.host(), tcp.port()), timeout) == TcpProbe.Port.CLOSED;
+    }
+
+    /// Sends the request with each token in turn, until one isn't denied.
+    private <T> ApiAnswer<T> withEachToken(ApiRequest request, Attempt<T> attempt) throws IOException {
+        AgentEndpoint endpoint = endpoints.current();
+        Http http = route == RequestRoute.LOCAL_AGENT
+                ? endpoint.http()
+                : endpoint.http().connectingWithin(OTHER_HOST_CONNECTION);
+        ApiAnswer<T> answer = new Denied<>(request.rule());
+        for (String token : endpoint.tokens().forRequest(request, route)) {
+            if (denials.isStillDenied(request, token, this)) {
+                continue;
+            }
+            answer = attempt.send(http, endpoint.toHttp(request, token), timeoutOf(request));
+            denials.note(request, token, answer);
+            if (!(answer instanceof Denied)) {
+                return answer;
+            }
+        }
+        return answer;
+    }
+
+    /// Includes a failed TLS handshake.
+    private static boolean isRefused(IOException error) {
+        return error instanceof HttpException failure && failure.kind() == HttpException.Kind.REFUSED;
     }
 
     /// Empty if there is no fallback, or the request didn't get through to the server that way.
     private <T> Optional<ApiAnswer<T>> byFallback(ApiRequest request, Attempt<T> attempt) {
-        return fallback.map(other -> other.withEachToken(request, attempt))
+        return fallback.map(other -> other.exchange(request, attempt))
                 .filter(answer -> !(answer instanceof Unreachable<T> failure) || failure.sent());
     }
 

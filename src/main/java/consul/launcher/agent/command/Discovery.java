@@ -1,5 +1,6 @@
 package consul.launcher.agent.command;
 
+import consul.launcher.agent.config.ApiExposure;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
@@ -49,8 +50,8 @@ public record Discovery(
             implied.put(Variables.BOOTSTRAP_EXPECT.name(), Integer.toString(servers));
         }
 
-        int httpsPort = explicit.port("https", -1);
-        if (agent.isServer() && httpsPort > 0 && httpsPort != ConsulApiSettings.HTTPS_PORT) {
+        int httpsPort = new ApiExposure(explicit).httpsPortOfServer();
+        if (agent.isServer() && httpsPort != ConsulApiSettings.HTTPS_PORT) {
             implied.put(Variables.CONSUL_LAUNCHER_HTTPS_PORT.name(), Integer.toString(httpsPort));
         }
         List<Setting> searches = entries(explicit, agent.variables()).stream()

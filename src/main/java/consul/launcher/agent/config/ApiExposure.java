@@ -98,6 +98,22 @@ public record ApiExposure(ExplicitSettings explicit) {
         return explicit.find("addresses.http").filter(setting -> Addresses.areLocal(setting.value()));
     }
 
+    /// The port at which other hosts reach HTTPS of a server with the TLS variables; 0 if there is none.
+    public int httpsPortOfServer() {
+        if (explicit.value("addresses.https").filter(Addresses::areLocal).isPresent()) {
+            return 0;
+        }
+        int byDefault = userOfHttpsPort().isPresent() ? 0 : ConsulApiSettings.HTTPS_PORT;
+        return Math.max(0, explicit.port("https", byDefault));
+    }
+
+    /// The listener that is set to the usual port of HTTPS, such as `grpc`.
+    public Optional<String> userOfHttpsPort() {
+        return ExplicitSettings.PORTS.stream()
+                .filter(name -> explicit.port(name, -1) == ConsulApiSettings.HTTPS_PORT)
+                .findFirst();
+    }
+
     /// Whether HTTPS demands a certificate from its callers.
     public boolean verifiesCallers() {
         return explicit.find("tls.https.verify_incoming", "verify_incoming_https")

@@ -77,9 +77,10 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     }
 
     ConsulClient agent() {
-        ConsulApiSettings settings = TargetAgent.apiSettings(context.settings());
+        TargetAgent target = TargetAgent.find(context);
+        ConsulApiSettings settings = target.apiSettingsOfCluster();
         try {
-            return new ConsulClient(TargetAgent.find(context).onlyApi(settings), settings, TIMEOUT);
+            return new ConsulClient(target.onlyApi(settings), settings, TIMEOUT);
         } catch (TlsException e) {
             throw new LaunchException(LaunchException.CONFIGURATION, String.valueOf(e.getMessage()));
         }

@@ -75,9 +75,23 @@ public record SecuritySettings(Environment environment) {
         return hasServerSecrets() && environment.valueOrDefault(Variables.CONSUL_SERVER_ACCESS) == ServerAccess.STRICT;
     }
 
+    /// Whether the TLS variables give the servers HTTPS. The others are assumed to have it if this server has.
+    public boolean serversHaveHttps() {
+        boolean isOff = environment.value(Variables.CONSUL_LAUNCHER_HTTPS_PORT).equals(Optional.of(0));
+        return isStrict() || (environment.hasEitherForm(Variables.CONSUL_TLS_CA) && !isOff);
+    }
+
+    /// Whether this is the first deployment that turns TLS on, in which other servers may still lack HTTPS.
+    public boolean isTurningTlsOn() {
+        return environment.readEitherForm(Variables.CONSUL_TLS_VERIFY).value().equals(Optional.of(TlsVerify.NONE));
+    }
+
     /// The HTTPS port of the other servers, which is assumed to be the same as this server's.
     public int httpsPort() {
-        return environment.value(Variables.CONSUL_LAUNCHER_HTTPS_PORT).orElse(ConsulApiSettings.HTTPS_PORT);
+        return environment
+                .value(Variables.CONSUL_LAUNCHER_HTTPS_PORT)
+                .filter(port -> port > 0)
+                .orElse(ConsulApiSettings.HTTPS_PORT);
     }
 
     /// The KV prefixes that the default token may read.

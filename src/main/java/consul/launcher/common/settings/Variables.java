@@ -740,8 +740,9 @@ public final class Variables {
             .addTo(ALL);
 
     public static final Variable<Integer> CONSUL_LAUNCHER_HTTPS_PORT = declare(
-                    "CONSUL_LAUNCHER_HTTPS_PORT", ValueTypes.wholeNumber(1, 65_535), Part.STARTER)
-            .meaning("the server's `ports.https` if it isn't 8501, for the requests to other servers")
+                    "CONSUL_LAUNCHER_HTTPS_PORT", ValueTypes.wholeNumber(0, 65_535), Part.STARTER)
+            .meaning(
+                    "the server's `ports.https` if it isn't 8501, for the requests to other servers; 0 if it is closed")
             .remedy("unset it")
             .addTo(ALL);
 

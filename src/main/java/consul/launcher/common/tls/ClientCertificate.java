@@ -53,6 +53,13 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
         return read(certificate.get(), key.get());
     }
 
+    /// The servers' own certificate, which is valid for a TLS client too.
+    public static ClientCertificate ofServer(List<X509Certificate> chain, String keyText) throws TlsException {
+        PrivateKey key =
+                Pem.privateKey(keyText, "CONSUL_TLS_KEY", chain.getFirst().getPublicKey());
+        return new ClientCertificate("the certificate in CONSUL_TLS_CERT", chain, key);
+    }
+
     private static ClientCertificate read(Path certificateFile, Path keyFile) throws TlsException {
         List<X509Certificate> chain;
         try {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -37,6 +38,21 @@ public final class Tls {
     public static Http client(List<? extends Certificate> authorities, ClientCertificate own, String host)
             throws TlsException {
         return new Http(builder(trust(authorities), own, host));
+    }
+
+    /// As above, but accepts the name of any Consul server, whatever host a URL names.
+    public static Http clientOfAnyServer(List<? extends Certificate> authorities, ClientCertificate own, String host)
+            throws TlsException {
+        return new Http(builder(trust(authorities), own, host).hostnameVerifier((_, session) -> isServer(session)));
+    }
+
+    private static boolean isServer(SSLSession session) {
+        try {
+            X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
+            return !CertificateNames.allOfServers(shown).isEmpty();
+        } catch (IOException | GeneralSecurityException e) {
+            return false;
+        }
     }
 
     private static OkHttpClient.Builder builder(X509TrustManager trust, ClientCertificate own, String host)

@@ -7,7 +7,6 @@ import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.common.protocol.Prerequisite;
-import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.Settings;
@@ -24,7 +23,6 @@ import consul.launcher.watch.protection.ProtectionSetup.Start;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -55,9 +53,7 @@ public record RunningSetup(ProtectionSetup agent, Observations observed) {
 
     private static RunningSetup of(Agent process, Settings variables) {
         List<String> arguments = TargetAgent.definingArguments(process);
-        ExplicitSettings configuration = ExplicitSettings.of(arguments);
-        // Use no variables here: the process's arguments already contain everything that was derived from them.
-        var configured = new ConfiguredAgent(new AgentSettings(new Environment(Map.of())), configuration);
+        ConfiguredAgent configured = TargetAgent.configurationOf(process);
         Discovery discovery = Discovery.of(configured, variables.agent().tag(), new Diagnostics());
         Path data = ExplicitSettings.dataDirectory(arguments)
                 .orElse(variables.container().dataDirectory().value());
@@ -66,7 +62,7 @@ public record RunningSetup(ProtectionSetup agent, Observations observed) {
         AgentRole role = configured.role().orElse(AgentRole.CLIENT);
         Observations observed =
                 start == Start.SUPERVISED ? new FaultFile(new DataFiles(data)).read() : Observations.NONE;
-        ProtectionSetup agent = ProtectionSetup.of(variables, start, configuration, role, discovery, data)
+        ProtectionSetup agent = ProtectionSetup.of(variables, start, configured.explicit(), role, discovery, data)
                 .withOperatorObstacle(observed.faultOf(Prerequisite.ROOM_FOR_OPERATOR));
         return new RunningSetup(agent, observed);
     }

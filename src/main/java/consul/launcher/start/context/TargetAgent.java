@@ -2,15 +2,20 @@ package consul.launcher.start.context;
 
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.command.ConfiguredAgent;
+import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.http.TcpProbe;
+import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.TlsException;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.process.DiskWait;
@@ -23,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -50,6 +56,14 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
         return api;
     }
 
+    /// As above, with what follows from the running agent's configuration, such as the other servers' HTTPS port.
+    public ConsulApiSettings apiSettingsOfCluster() {
+        Discovery discovery = process()
+                .map(agent -> Discovery.of(configurationOf(agent), Optional.empty(), new Diagnostics()))
+                .orElse(Discovery.NONE);
+        return apiSettings(settings.with(discovery.implied()));
+    }
+
     /// @throws LaunchException as [#apiSettings] does
     public ConsulClient client(Duration timeout) throws TlsException {
         return client(apiSettings(settings), timeout);
@@ -72,6 +86,12 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
     /// The arguments of each agent that the command may refer to.
     public List<List<String>> arguments() {
         return candidates.stream().map(TargetAgent::definingArguments).toList();
+    }
+
+    /// Uses no variables: the process's arguments already contain everything that was derived from them.
+    static ConfiguredAgent configurationOf(Agent agent) {
+        var noVariables = new AgentSettings(new Environment(Map.of()));
+        return new ConfiguredAgent(noVariables, ExplicitSettings.of(definingArguments(agent)));
     }
 
     /// Leaves out the flag with which the launcher defers the bootstrap, because it would hide how many servers the

@@ -9,6 +9,7 @@ import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
 import java.util.Optional;
 
 /// Sets up the HTTPS and gRPC listeners for the certificates from the variables, so that they don't conflict with the
@@ -41,9 +42,7 @@ record TlsListeners(Settings settings, ConsulVersion version, ConfigDraft draft)
     }
 
     private void planHttps() {
-        Optional<String> rival = ExplicitSettings.PORTS.stream()
-                .filter(name -> given().port(name, OFF) == ConsulApiSettings.HTTPS_PORT)
-                .findFirst();
+        Optional<String> rival = new ApiExposure(given()).userOfHttpsPort();
         if (rival.isPresent() && !draft.agent().sets("ports.https")) {
             draft.diagnostics()
                     .warn("this server doesn't serve HTTPS, since its " + rival.get() + " port is "
@@ -72,19 +71,11 @@ record TlsListeners(Settings settings, ConsulVersion version, ConfigDraft draft)
     /// The launchers of strict servers ask each other by HTTPS only.
     private void checkStrict() {
         if (planned().port("https", OFF) <= 0) {
-            reportStrict("this one has no HTTPS port", "set ports.https to a free port");
-        } else if (new ApiExposure(given()).verifiesCallers()
-                && settings.consulApi().tls().certificate().isEmpty()) {
-            reportStrict(
-                    "verify_incoming makes it demand a certificate",
-                    "set CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY, or leave verify_incoming to the variables");
+            Problem fault = Variables.CONSUL_SERVER_ACCESS.problem(
+                    "is strict, so servers ask each other by HTTPS, but this one has no HTTPS port",
+                    "set ports.https to a free port; until then no quorum is recovered");
+            draft.diagnostics().fault(fault);
         }
-    }
-
-    private void reportStrict(String cause, String remedy) {
-        String fault = "is strict, so servers ask each other by HTTPS, but " + cause;
-        draft.diagnostics()
-                .fault(Variables.CONSUL_SERVER_ACCESS.problem(fault, remedy + "; until then no quorum is recovered"));
     }
 
     private boolean hasGrpc() {

@@ -97,7 +97,7 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
             return false;
         }
         ConsulClient other = agent.at(server.address(), deadline.requestTimeout());
-        if (answer instanceof ApiAnswer.Denied && followsOtherLeader(other, own)) {
+        if (!(answer instanceof ApiAnswer.Ok) && followsOtherLeader(other, own)) {
             return true;
         }
         return ownDomain.isPresent()

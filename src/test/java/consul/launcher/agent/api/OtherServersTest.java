@@ -58,8 +58,74 @@ final class OtherServersTest {
 
         var _ = other().removePeer("id");
 
-        assertEquals(List.of(variables.get("CONSUL_ACL_AGENT_TOKEN")), tokensAt(plain));
+        assertEquals(List.of(), tokensAt(plain));
         assertTrue(tokensAt(https).contains(variables.get(ClusterSecrets.MANAGEMENT)));
+    }
+
+    @Test
+    void sendsAClientsTokensOnlyByHttps() throws Exception {
+        variables.keySet().removeAll(List.of(ClusterSecrets.MANAGEMENT, "CONSUL_TLS_CERT", "CONSUL_TLS_KEY"));
+        variables.put("CONSUL_ACL_POLICY", "deny");
+
+        assertSendsTokensOnlyByHttps();
+    }
+
+    @Test
+    void sendsNoTokenInPlainTextToAServerWithHttpsWhileTlsIsTurnedOn() throws Exception {
+        variables.put("CONSUL_TLS_VERIFY", "none");
+
+        assertSendsTokensOnlyByHttps();
+    }
+
+    @Test
+    void showsTheServersCertificateIfHttpsDemandsOne() throws Exception {
+        HandshakeCertificates shown = new HandshakeCertificates.Builder()
+                .heldCertificate(serversOf(authority))
+                .addTrustedCertificate(authority.certificate())
+                .build();
+        https.useHttps(shown.sslSocketFactory());
+        https.requireClientAuth();
+        https.start(InetAddress.ofLiteral(HOST), ConsulApiSettings.HTTPS_PORT);
+
+        var _ = other().self();
+
+        assertFalse(tokensAt(https).isEmpty());
+    }
+
+    @Test
+    void sendsNoTokenToAnAgentWithoutHttps() throws Exception {
+        assertInstanceOf(ApiAnswer.Refused.class, other().self());
+
+        assertEquals(List.of(), tokensAt(plain));
+    }
+
+    @Test
+    void asksAServerWithoutHttpsInPlainTextWhileTlsIsTurnedOn() throws Exception {
+        variables.put("CONSUL_TLS_VERIFY", "none");
+
+        var _ = other().self();
+
+        assertFalse(tokensAt(plain).isEmpty());
+    }
+
+    @Test
+    void asksInPlainTextIfItsOwnHttpsIsOff() throws Exception {
+        ConfiguredAgent server = Draft.of("agent -server -https-port=-1").definition();
+        variables.putAll(
+                Discovery.of(server, Optional.empty(), new Diagnostics()).implied());
+
+        var _ = other().self();
+
+        assertFalse(tokensAt(plain).isEmpty());
+    }
+
+    private void assertSendsTokensOnlyByHttps() throws Exception {
+        startHttps(authority);
+
+        var _ = other().self();
+
+        assertEquals(List.of(), tokensAt(plain));
+        assertFalse(tokensAt(https).isEmpty());
     }
 
     @Test
@@ -69,7 +135,7 @@ final class OtherServersTest {
 
         var _ = other().self();
 
-        assertEquals(List.of(), tokensAt(plain));
+        assertEquals(0, plain.getRequestCount());
         assertEquals(
                 security().strictRecoveryToken().orElseThrow(), tokensAt(https).getFirst());
     }
@@ -91,8 +157,9 @@ final class OtherServersTest {
     void sendsNoTokenToAServerOfAnotherAuthority() throws Exception {
         startHttps(newAuthority());
 
-        assertInstanceOf(ApiAnswer.Denied.class, other().removePeer("id"));
+        assertInstanceOf(ApiAnswer.Refused.class, other().removePeer("id"));
 
+        assertEquals(List.of(), tokensAt(plain));
         assertEquals(List.of(), tokensAt(https));
     }
 
@@ -129,7 +196,7 @@ final class OtherServersTest {
     private static List<String> tokensAt(MockWebServer server) throws InterruptedException {
         List<String> tokens = new ArrayList<>();
         for (int i = 0; i < server.getRequestCount(); i++) {
-            tokens.add(String.valueOf(server.takeRequest().getHeaders().get("X-Consul-Token")));
+            tokens.addAll(server.takeRequest().getHeaders().values("X-Consul-Token"));
         }
         return tokens;
     }
