@@ -188,7 +188,7 @@ Resources:
       FromPort: 8500
       ToPort: 8500
 
-  # With TLS they change raft here, by the management token.
+  # With TLS, all their requests with a token come here.
   HttpsApi:
     Type: AWS::EC2::SecurityGroupIngress
     Condition: ServersHaveTls
@@ -373,6 +373,8 @@ Resources:
         InstanceType: {Ref: InstanceType}
         IamInstanceProfile: {Arn: {"Fn::GetAtt": [InstanceProfile, Arn]}}
         SecurityGroupIds: [{"Fn::GetAtt": [SecurityGroup, GroupId]}]
+        # The root device of Amazon Linux. Change the name if Machine has another.
+        BlockDeviceMappings: [{DeviceName: /dev/xvda, Ebs: {Encrypted: true}}]
         # With host networking one hop is enough; a task in bridge mode needs HttpPutResponseHopLimit 2.
         MetadataOptions: {HttpTokens: required, HttpPutResponseHopLimit: 1}
         UserData:
