@@ -120,6 +120,16 @@ final class TargetAgentTest {
         assertEquals("http://10.0.0.1:8500", one.onlyApi(none).toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"-server, 9501", "-ui, 8501"})
+    void expectsTheOtherServersAtTheHttpsPortOfTheRunningServer(String role, int port) {
+        var agent = new Agent(directory, List.of(role, "-https-port=9501"), List.of());
+        var target = new TargetAgent(
+                new CommandLine().context(directory, directory, "").settings(), directory, List.of(agent));
+
+        assertEquals(port, target.apiSettingsOfCluster().security().httpsPort());
+    }
+
     private TargetAgent agentsAt(String... addresses) {
         List<Agent> agents = Stream.of(addresses)
                 .map(address -> new Agent(directory, List.of("-client=" + address), List.of()))
