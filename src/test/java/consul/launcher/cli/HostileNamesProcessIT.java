@@ -75,6 +75,17 @@ final class HostileNamesProcessIT {
     }
 
     @Test
+    void doctorCutsALongIdExceptInItsCommand() throws IOException {
+        String id = "long".repeat(5_000);
+        beginMaintenance(id);
+
+        String said = run("doctor");
+
+        assertEquals("-service=" + id, paste(said, "consul maint").getLast());
+        assertEquals(said.indexOf(id), said.lastIndexOf(id));
+    }
+
+    @Test
     void doctorsCommandNamesNoOtherServiceForAnIdThatNoArgumentCanHold() throws IOException {
         beginMaintenance("we\0b");
 
@@ -116,9 +127,11 @@ final class HostileNamesProcessIT {
         agent.next.put("/v1/snapshot", new MockResponse.Builder().body(body).build());
         line.variables.put("CONSUL_SNAPSHOT_URL", "file://" + store);
         line.variables.put("TMPDIR", Files.createDirectory(home.resolve("tmp")).toString());
+        line.variables.put("CONSUL_HTTP_ADDR", agent.url().replace("://", "://user:hunter2@"));
 
         line.run(home, "dc1\n", "snapshot", "restore");
 
+        assertFalse((line.out.toString() + line.err).contains("hunter2"), "and no password");
         assertEquals(List.of("file://" + store), paste(line.out.toString() + line.err, "env "));
     }
 

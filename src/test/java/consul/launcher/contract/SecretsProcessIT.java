@@ -122,6 +122,15 @@ final class SecretsProcessIT extends WithScenario {
     }
 
     @Test
+    void areNotLostToAnEmptyKeyWhereNoFlagCanFollow() throws IOException {
+        Files.writeString(scenario.config().resolve("base.json"), "{\"encrypt\": \"\"}");
+
+        scenario.with("CONSUL_ENCRYPT", KEY)
+                .refuses(78, "agent", "-config-dir=" + scenario.config(), "--")
+                .assertOneError("encrypt", "remove");
+    }
+
+    @Test
     void leaveWhatTheUserConfiguresAlone() throws IOException {
         Path hcl = Files.writeString(
                 scenario.config().resolve("consul.hcl"), "encrypt = \"" + KEY + "\"\nacl { tokens { agent = \"a\" } }");

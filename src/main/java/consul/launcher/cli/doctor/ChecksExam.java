@@ -3,6 +3,7 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.CriticalChecks.Check;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.log.ShellWords;
 import java.util.Comparator;
 import java.util.List;
@@ -39,8 +40,8 @@ record ChecksExam(DoctorReport report) {
         critical.checks().stream()
                 .filter(check -> !failed.contains(check))
                 .limit(MOST_ROWS)
-                .forEach(
-                        check -> report.unchecked(TOPIC, hidden(check) + "check " + check.id() + " has no result yet"));
+                .forEach(check -> report.unchecked(
+                        TOPIC, hidden(check) + "check " + ScreenText.beginning(check.id()) + " has no result yet"));
         if (critical.isFiltered() || mayBeHidden) {
             report.unchecked(TOPIC, "the token may not read all services and nodes, so some checks may be hidden");
         } else if (critical.checks().isEmpty()) {
@@ -58,7 +59,7 @@ record ChecksExam(DoctorReport report) {
         }
         report.warning(
                 TOPIC,
-                hidden(check) + "check " + check.id() + " is critical" + cause(check),
+                hidden(check) + "check " + ScreenText.beginning(check.id()) + " is critical" + cause(check),
                 "read its output in the agent's /v1/agent/checks, and repair the service or correct the check"
                         + ifOnLoopback(check));
     }
@@ -66,7 +67,7 @@ record ChecksExam(DoctorReport report) {
     private static String hidden(Check check) {
         return check.serviceId().isEmpty()
                 ? "lookups miss all services of this node, since its "
-                : "lookups miss the service " + check.serviceId() + ", since its ";
+                : "lookups miss the service " + ScreenText.beginning(check.serviceId()) + ", since its ";
     }
 
     private static String cause(Check check) {

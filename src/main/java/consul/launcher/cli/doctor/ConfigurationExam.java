@@ -41,13 +41,14 @@ final class ConfigurationExam {
     /// For a task's limit, whose use can't be seen: a small server, the launcher, the operator and `doctor`.
     private static final long ASSUMED_USE_MIB = 128;
 
-    /// The name of a key. A word with digits or other signs may be a secret in the place of a key.
-    private static final String KEY = "(?:[A-Za-z_.\\[\\]-]|(?<=\\[)[0-9]{1,3}){1,80}+";
+    /// The name of a key. A word with more digits, or other signs, may be a secret in the place of a key.
+    private static final String KEY = "(?:[A-Za-z_.\\[\\]-]|(?<=\\[)[0-9]{1,3}){1,80}+[0-9]?+";
 
     /// The parts of Consul's message that are shown. The rest may quote the file.
     private static final Pattern KNOWN = Pattern.compile("At [0-9]{1,9}:[0-9]{1,9}|Unknown token|illegal char"
             + "|literal not terminated|value out of range|expected (?:closing RBRACE|start of object|comma or list end)"
-            + "|'" + KEY + "' expected (?:type '\\w{1,9}'|a map)|invalid config key(?: " + KEY + "(?!\\S))?");
+            + "|'" + KEY + "':? (?:expected (?:type '\\w{1,9}'|a map)|source data must be an array)"
+            + "|invalid config key(?: " + KEY + "(?!\\S))?");
 
     /// @param obstacle why some of the configuration is unchecked
     record Findings(List<Problem> refused, Optional<String> obstacle) {}

@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotRoom;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.ScreenText;
+import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.log.ShellWords;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
@@ -81,7 +82,7 @@ record UndoCopy(
     private String howToUndo(String where, String url, StoredSnapshot saved) {
         String address = Variables.CONSUL_HTTP_ADDR.name();
         List<String> words = new ArrayList<>(List.of("env", Variables.CONSUL_SNAPSHOT_URL.name() + "=" + url));
-        environment().get(address).ifPresent(value -> words.add(address + "=" + value));
+        environment().get(address).ifPresent(value -> words.add(address + "=" + SecretMasker.url(value)));
         words.addAll(
                 List.of("consul-launcher", "snapshot", "restore", saved.name().toString()));
         return ScreenText.lines(List.of(where + " To get it back, run:", ShellWords.command(words)));

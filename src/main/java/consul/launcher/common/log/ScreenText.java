@@ -32,12 +32,16 @@ public final class ScreenText {
     ///
     /// Not for what an application has chosen, such as a check's output: no pattern finds all secrets in that.
     public static String reason(String error) {
-        return shortened(SecretMasker.inside(error));
+        return shortened(SecretMasker.inError(error));
     }
 
     /// The beginning of a text that may be long, with its lines joined.
     public static String shortened(String text) {
-        String beginning = text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "…" : text;
-        return beginning.strip().replaceAll("\\s++", " ");
+        return beginning(text).strip().replaceAll("\\s++", " ");
+    }
+
+    /// The beginning of a name that may be long.
+    public static String beginning(String name) {
+        return name.length() > LONGEST_QUOTE ? name.substring(0, LONGEST_QUOTE) + "…" : name;
     }
 }

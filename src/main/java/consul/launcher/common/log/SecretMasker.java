@@ -102,7 +102,12 @@ public final class SecretMasker {
         return SUSPECT.matcher(rest).find() || !urlsIn(hcl).equals(hcl);
     }
 
-    static String inside(String word) {
+    /// As [#inside], and what looks like a token or a password, which Consul quotes if it is given as an address.
+    static String inError(String error) {
+        return inside(error).replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4,12}){4}|(?<!\\S)[^\\s@]++(?=@)", HIDDEN);
+    }
+
+    private static String inside(String word) {
         String shown = word;
         for (Pattern secret : INSIDE) {
             shown = secret.matcher(shown).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));

@@ -12,8 +12,6 @@ import java.util.Optional;
 /// A file that the launcher writes for Consul. It ends with a line break, as the official entrypoint script writes it.
 record ConfigFile(Path path) {
 
-    static final String OWNER_ONLY = "rw-------";
-
     boolean holds(String content) {
         try {
             return Files.readString(path).equals(content + "\n");
@@ -23,14 +21,13 @@ record ConfigFile(Path path) {
     }
 
     /// Replaces the file atomically. Until the new file has its final mode, only its owner can read it.
-    void write(String content, Optional<FileOwner> owner, String mode) throws IOException {
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY));
+    void write(String content, Optional<FileOwner> owner, int mode) throws IOException {
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         Path temporary = Files.createTempFile(path.resolveSibling(""), path.getFileName() + ".", ".tmp", ownerOnly);
         try {
             // Never write through a link that Consul's user may have put there meanwhile.
             Files.writeString(temporary, content + "\n", StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-            Files.setAttribute(
-                    temporary, "posix:permissions", PosixFilePermissions.fromString(mode), LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(temporary, "unix:mode", mode, LinkOption.NOFOLLOW_LINKS);
             if (owner.isPresent()) {
                 owner.get().chown(temporary);
             }

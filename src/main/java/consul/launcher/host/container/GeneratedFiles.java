@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /// The files that the launcher generates for one agent: its secrets, its TLS files, and the checks of a handover.
 ///
@@ -79,8 +78,8 @@ public record GeneratedFiles(Path directory, int launcherUid) {
             if (FileOwner.of(held.path()).uid() != launcherUid) {
                 throw new IOException(directory + " belongs to another user");
             }
-            Files.setPosixFilePermissions(held.path(), PosixFilePermissions.fromString("rwxr-xr-x"));
-            new ConfigFile(held.path().resolve(name)).write(content, FileOwner.of(reader), ConfigFile.OWNER_ONLY);
+            Files.setAttribute(held.path(), "unix:mode", 0755);
+            new ConfigFile(held.path().resolve(name)).write(content, FileOwner.of(reader), 0600);
         }
     }
 

@@ -188,9 +188,9 @@ public final class SetupPlanner {
     private SetupStep writeLocalConfig(ConfigFile file, String text) {
         if (consul.isPresent() && !self.canChangeOwners()) {
             // Consul's user can't become the owner, so the file must be readable for all users.
-            return SetupStep.writeLocalConfig(file, text, Optional.empty(), SetupStep.Readers.ALL);
+            return SetupStep.writeLocalConfig(file, text, Optional.empty(), 0644);
         }
-        return SetupStep.writeLocalConfig(file, text, consul, SetupStep.Readers.GROUP);
+        return SetupStep.writeLocalConfig(file, text, consul, 0640);
     }
 
     private ConfigFile localJson() {

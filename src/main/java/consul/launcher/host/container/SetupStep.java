@@ -34,20 +34,6 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
         }
     }
 
-    /// Who may read `local.json` besides its owner.
-    enum Readers {
-        GROUP("0640", "rw-r-----"),
-        ALL("0644", "rw-r--r--");
-
-        private final String octal;
-        private final String permissions;
-
-        Readers(String octal, String permissions) {
-            this.octal = octal;
-            this.permissions = permissions;
-        }
-    }
-
     /// Makes the change.
     public interface Change {
         void make(CommandRunner runner) throws IOException;
@@ -106,12 +92,12 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
     }
 
     /// Creates the directory too, if no earlier step has.
-    static SetupStep writeLocalConfig(ConfigFile file, String content, Optional<FileOwner> owner, Readers readers) {
+    static SetupStep writeLocalConfig(ConfigFile file, String content, Optional<FileOwner> owner, int mode) {
         Path directory = file.path().resolveSibling("");
         return new SetupStep(
                 Action.WRITE,
                 file.path(),
-                " from CONSUL_LOCAL_CONFIG, mode " + readers.octal + owned(owner),
+                " from CONSUL_LOCAL_CONFIG, mode 0" + Integer.toOctalString(mode) + owned(owner),
                 true,
                 "make its directory writable, or put the configuration there as a file ("
                         + FileOwner.describe(FileOwner.nearestExisting(directory)) + ")",
@@ -119,7 +105,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                     if (!Files.isDirectory(directory)) {
                         create(directory, owner);
                     }
-                    file.write(content, owner, readers.permissions);
+                    file.write(content, owner, mode);
                 });
     }
 

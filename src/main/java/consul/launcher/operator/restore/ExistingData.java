@@ -41,11 +41,11 @@ public record ExistingData(ConsulClient agent) {
         List<String> found = new ArrayList<>();
         for (String key : ConsulAnswers.value(state.keys(), "for its keys")) {
             if (!key.equals(StateClient.KEY_PREFIX)) {
-                found.add("key " + ScreenText.shortened(key));
+                found.add("key " + ScreenText.beginning(key));
             }
         }
         for (String node : nodesWithoutAgent()) {
-            found.add("node " + ScreenText.shortened(node));
+            found.add("node " + ScreenText.beginning(node));
         }
 
         Map<String, Long> entries = countEntries(scratch);

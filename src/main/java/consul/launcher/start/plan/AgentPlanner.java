@@ -117,8 +117,7 @@ final class AgentPlanner {
             Origin origin = Origin.byDefault("what the variables set");
             first.addFirst(Flag.of(origin, files.flag(GeneratedFiles.SECRETS)));
             if (!generated.refilled().isEmpty()) {
-                List<Flag> afterFiles = agent.explicit().arguments().takesMoreFlags() ? last : first;
-                afterFiles.add(Flag.of(origin, files.flag(GeneratedFiles.REFILLED)));
+                last.add(Flag.of(origin, files.flag(GeneratedFiles.REFILLED)));
             }
         }
         List<Flag> flags = builder.build(first);

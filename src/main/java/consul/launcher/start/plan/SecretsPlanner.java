@@ -9,6 +9,7 @@ import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.SecuritySettings.ServerAccess;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Reading;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.common.variable.Variable;
@@ -28,6 +29,14 @@ public record SecretsPlanner(
         GeneratedConfig config = generate();
         reportEmptiedKeys(config);
         config.keys().stream().filter(agent.explicit()::isEmptiedOnlyEarly).forEach(config.refilled()::add);
+        if (!config.refilled().isEmpty() && !agent.explicit().arguments().takesMoreFlags()) {
+            diagnostics
+                    .problems()
+                    .add(new Problem(
+                            "an empty key in a file would undo what the variables set: "
+                                    + String.join(", ", config.refilled()),
+                            "remove that key, or the arguments that are no flags, such as --"));
+        }
         return config;
     }
 

@@ -5,6 +5,7 @@ import static consul.launcher.watch.formation.FormationCause.lasting;
 
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -201,7 +202,7 @@ public record FormationRule(FormationFacts facts) {
         String datacenter = facts.self().tags().getOrDefault("dc", "");
         String whom = facts.joinAddresses().isEmpty()
                 ? "by cloud auto-join"
-                : "at " + String.join(", ", facts.joinAddresses());
+                : "at " + ScreenText.reason(String.join(", ", facts.joinAddresses()));
         return "; it is in datacenter " + datacenter + ", and looks for servers "
                 + (facts.joinsByTag() ? "by their tag" : whom);
     }

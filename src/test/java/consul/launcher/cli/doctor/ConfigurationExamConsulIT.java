@@ -53,6 +53,8 @@ final class ConfigurationExamConsulIT {
             a.hcl  | acl_token = 1e777          | value out of range
             a.json | {"0a1b2777-0000-4000-8000-00000000abcd": 1} | invalid config key
             a.json | {"acl": {"hunter777": 1}}  | invalid config key
+            a.json | {"retry_join": "777"}      | 'retry_join'
+            a.json | {"ports": {"http2": 1}}    | invalid config key ports.http2
             a.json | {"retry-join": []}         | invalid config key retry-join
             a.json | {"encrypt": a777}          | is not valid JSON
             """)

@@ -33,6 +33,13 @@ final class ScreenTextTest {
     }
 
     @Test
+    void masksATokenAndAPasswordThatConsulQuotesFromItsJoinAddresses() {
+        assertEquals(
+                "lookup *** or ***@10.0.0.1:8301",
+                ScreenText.reason("lookup 0a1b2777-0000-4000-8000-00000000abcd or admin:hunter2@10.0.0.1:8301"));
+    }
+
+    @Test
     void joinsTheLinesOfAReason() {
         assertEquals("1 error: * gone", ScreenText.reason("1 error:\n\t* gone\r\n"));
     }
