@@ -98,9 +98,10 @@ public record ApiExposure(ExplicitSettings explicit) {
         return explicit.find("addresses.http").filter(setting -> Addresses.areLocal(setting.value()));
     }
 
-    /// The port at which other hosts reach HTTPS of a server with the TLS variables; 0 if there is none.
+    /// The HTTPS port of a server with the TLS variables; 0 if other hosts reach only its plain API.
     public int httpsPortOfServer() {
-        if (explicit.value("addresses.https").filter(Addresses::areLocal).isPresent()) {
+        if (Addresses.areLocal(addressesOf("https", "0.0.0.0"))
+                && !Addresses.areLocal(addressesOf("http", "0.0.0.0"))) {
             return 0;
         }
         int byDefault = userOfHttpsPort().isPresent() ? 0 : ConsulApiSettings.HTTPS_PORT;

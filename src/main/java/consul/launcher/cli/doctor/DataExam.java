@@ -1,6 +1,7 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.common.files.FileErrors;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.launch.DataDirectory;
@@ -30,7 +31,7 @@ record DataExam(LauncherContext context, LaunchPlanResult planned, DoctorReport 
             files.journal().undecidable().ifPresent(why -> report.problem(TOPIC, why));
             new ServerStartRule(files, context.clock()).recordedProblems().forEach(why -> report.problem(TOPIC, why));
         } catch (IOException e) {
-            report.problem(TOPIC, e.toString(), "run this as the user that the launcher runs as");
+            report.problem(TOPIC, FileErrors.describe(e), "run this as the user that the launcher runs as");
         }
     }
 

@@ -31,8 +31,9 @@ public record RecoveryBlockers(Set<String> unidentified, Set<String> silent) {
         if (!silent.isEmpty()) {
             problems.add(new Problem(
                     "quorum recovery can't work yet: the HTTP API of " + list(silent) + " can't be read from here",
-                    "let all servers reach each other at their HTTP port (-client, security group, certificates), and"
-                            + " with ACLs give the launcher's token " + AclRule.AGENT_READ.text()));
+                    "let all servers reach each other at their HTTP port, and with TLS at their HTTPS port (-client,"
+                            + " security group, certificates), and with ACLs give the launcher's token "
+                            + AclRule.AGENT_READ.text()));
         }
         return problems;
     }

@@ -67,6 +67,17 @@ final class ApiExposureTest {
         assertEquals(closed, exposure(hcl).closedToOtherHosts().isPresent());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ui=true                                           | 8501
+            addresses{https="127.0.0.1"}                      | 0
+            client_addr="127.0.0.1" addresses{http="0.0.0.0"} | 0
+            client_addr="127.0.0.1"                           | 8501
+            """)
+    void expectsNoHttpsAtOtherServersIfOnlyThePlainApiIsOnTheNetwork(String hcl, int port) {
+        assertEquals(port, exposure(hcl).httpsPortOfServer());
+    }
+
     private static ApiExposure exposure(String hcl) {
         var settings = ExplicitSettings.of(List.of("-hcl", hcl));
         assertEquals(List.of(), settings.unreadable());
