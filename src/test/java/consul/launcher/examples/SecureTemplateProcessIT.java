@@ -47,6 +47,8 @@ final class SecureTemplateProcessIT {
         }
         stack.withObject("/ServerGroup/Properties").remove("InstanceMaintenancePolicy");
         stack.withObject("/ServerGroup").remove("UpdatePolicy");
+        // A new version of the launch template applies only to later instances, since the group has no UpdatePolicy.
+        stack.withObject("/ServerTemplate/Properties/LaunchTemplateData").remove("BlockDeviceMappings");
         stack.withObject("/ServerTask").remove("UpdateReplacePolicy");
         stack.withObject("/ClientTask").remove("UpdateReplacePolicy");
         stack.withObject("/ServerRole/Properties").remove("Policies");
