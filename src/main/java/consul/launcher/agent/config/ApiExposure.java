@@ -4,6 +4,7 @@ import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.GeneratedFiles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -100,11 +101,14 @@ public record ApiExposure(ExplicitSettings explicit) {
 
     /// The HTTPS port of a server with the TLS variables; 0 if other hosts reach only its plain API.
     public int httpsPortOfServer() {
-        if (Addresses.areLocal(addressesOf("https", "0.0.0.0"))
-                && !Addresses.areLocal(addressesOf("http", "0.0.0.0"))) {
+        String client = reasonForLoopback().isPresent() ? LOOPBACK : "0.0.0.0";
+        if (Addresses.areLocal(addressesOf("https", client)) && !Addresses.areLocal(addressesOf("http", client))) {
             return 0;
         }
-        int byDefault = userOfHttpsPort().isPresent() ? 0 : ConsulApiSettings.HTTPS_PORT;
+        // The variables don't reach `consul agent`. The generated file of a running agent may be out of reach.
+        boolean mayHavePort = !explicit.isComplete()
+                || explicit.arguments().all("config-file").anyMatch(GeneratedFiles::includes);
+        int byDefault = mayHavePort && userOfHttpsPort().isEmpty() ? ConsulApiSettings.HTTPS_PORT : 0;
         return Math.max(0, explicit.port("https", byDefault));
     }
 

@@ -94,7 +94,7 @@ final class ConfigurationFiles {
             Path path = Path.of(name);
             if (name.isEmpty()) {
                 skip("an empty -config-file or -config-dir", "it names nothing");
-            } else if (GeneratedFiles.includes(path)) {
+            } else if (GeneratedFiles.includes(name)) {
                 // It is no part of the user's configuration, and is missing before a start and in other containers.
                 if (own.isEmpty() && Files.exists(path)) {
                     readFile(path, name, name);

@@ -118,7 +118,7 @@ public final class DoctorCommand {
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
         new AgentExam(
-                        settings,
+                        settings.with(setup.agent().discovery().implied()),
                         role,
                         target.process(),
                         new DiagnosisSurvey(context, target, role)::take,

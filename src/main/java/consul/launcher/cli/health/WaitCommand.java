@@ -75,7 +75,8 @@ public final class WaitCommand implements Callable<Integer> {
         if (command.isEmpty()) {
             return 0;
         }
-        return context.become(new ExecCommand(List.of(), command, Map.of()), wordCount, /* withheld= */ List.of());
+        return context.become(
+                new ExecCommand(List.of(), command, List.of(), Map.of()), wordCount, /* withheld= */ List.of());
     }
 
     private void awaitReadiness() {

@@ -82,7 +82,10 @@ record UndoCopy(
     private String howToUndo(String where, String url, StoredSnapshot saved) {
         String address = Variables.CONSUL_HTTP_ADDR.name();
         List<String> words = new ArrayList<>(List.of("env", Variables.CONSUL_SNAPSHOT_URL.name() + "=" + url));
-        environment().get(address).ifPresent(value -> words.add(address + "=" + SecretMasker.url(value)));
+        environment()
+                .get(address)
+                .map(value -> value.startsWith("unix:") ? value : SecretMasker.url(value))
+                .ifPresent(value -> words.add(address + "=" + value));
         words.addAll(
                 List.of("consul-launcher", "snapshot", "restore", saved.name().toString()));
         return ScreenText.lines(List.of(where + " To get it back, run:", ShellWords.command(words)));

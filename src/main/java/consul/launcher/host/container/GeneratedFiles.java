@@ -55,8 +55,8 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     }
 
     /// Whether a launcher generates this file of an agent's command line.
-    public static boolean includes(Path file) {
-        return file.toString().matches("(?s).*/" + PREFIX + "\\d+-\\d+-\\d+/[^/]+");
+    public static boolean includes(String file) {
+        return file.matches("(?s).*/" + PREFIX + "\\d+-\\d+-\\d+/[^/]+");
     }
 
     public Path path(String name) {

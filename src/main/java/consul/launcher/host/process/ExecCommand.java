@@ -23,10 +23,6 @@ public record ExecCommand(
         environment = Map.copyOf(environment);
     }
 
-    public ExecCommand(List<String> leading, List<String> tail, Map<String, String> environment) {
-        this(leading, tail, List.of(), environment);
-    }
-
     /// The whole command.
     public List<String> words() {
         return Stream.of(leading, tail, trailing).flatMap(List::stream).toList();

@@ -118,8 +118,8 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
         if (user instanceof Privileges.Dropped dropped) {
             List<String> leading = new ArrayList<>(dropped.prefix());
             leading.addAll(added);
-            return new ExecCommand(leading, given, Map.of("HOME", dropped.home()));
+            return new ExecCommand(leading, given, List.of(), Map.of("HOME", dropped.home()));
         }
-        return new ExecCommand(added, given, Map.of());
+        return new ExecCommand(added, given, List.of(), Map.of());
     }
 }

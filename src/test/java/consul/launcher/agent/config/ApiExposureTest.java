@@ -73,9 +73,16 @@ final class ApiExposureTest {
             addresses{https="127.0.0.1"}                      | 0
             client_addr="127.0.0.1" addresses{http="0.0.0.0"} | 0
             client_addr="127.0.0.1"                           | 8501
+            enable_script_checks=true addresses{http="[::]"}  | 0
             """)
     void expectsNoHttpsAtOtherServersIfOnlyThePlainApiIsOnTheNetwork(String hcl, int port) {
-        assertEquals(port, exposure(hcl).httpsPortOfServer());
+        assertEquals(port, exposure("ports{https=8501} " + hcl).httpsPortOfServer());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-server, 0", "-config-file=/dev/shm/consul-launcher-1-2-3/secrets.json, 8501"})
+    void expectsHttpsOnlyOfAServerThatTheVariablesReach(String flag, int port) {
+        assertEquals(port, new ApiExposure(ExplicitSettings.of(List.of(flag))).httpsPortOfServer());
     }
 
     private static ApiExposure exposure(String hcl) {
