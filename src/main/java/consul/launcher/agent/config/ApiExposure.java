@@ -4,7 +4,6 @@ import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.host.container.GeneratedFiles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -105,18 +104,8 @@ public record ApiExposure(ExplicitSettings explicit) {
         if (Addresses.areLocal(addressesOf("https", client)) && !Addresses.areLocal(addressesOf("http", client))) {
             return 0;
         }
-        // The variables don't reach `consul agent`. The generated file of a running agent may be out of reach.
-        boolean mayHavePort = !explicit.isComplete()
-                || explicit.arguments().all("config-file").anyMatch(GeneratedFiles::includes);
-        int byDefault = mayHavePort && userOfHttpsPort().isEmpty() ? ConsulApiSettings.HTTPS_PORT : 0;
-        return Math.max(0, explicit.port("https", byDefault));
-    }
-
-    /// The listener that is set to the usual port of HTTPS, such as `grpc`.
-    public Optional<String> userOfHttpsPort() {
-        return ExplicitSettings.PORTS.stream()
-                .filter(name -> explicit.port(name, -1) == ConsulApiSettings.HTTPS_PORT)
-                .findFirst();
+        int ifUnset = explicit.isCompleteWithGenerated() ? 0 : ConsulApiSettings.HTTPS_PORT;
+        return Math.max(0, explicit.port("https", ifUnset));
     }
 
     /// Whether HTTPS demands a certificate from its callers.

@@ -5,6 +5,7 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Booleans;
 import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -307,6 +308,11 @@ public final class ExplicitSettings {
     /// Whether the whole configuration could be read. A part that could not be read may set any option.
     public boolean isComplete() {
         return unreadable().isEmpty() && ofFiles().invalidJson().isEmpty();
+    }
+
+    /// As [#isComplete], and with a running agent's generated file, which other containers don't see.
+    public boolean isCompleteWithGenerated() {
+        return isComplete() && arguments.all("config-file").noneMatch(GeneratedFiles::isMissing);
     }
 
     public AgentArguments arguments() {

@@ -93,7 +93,9 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         if (isTrue("auto_config.enabled")) {
             return unknown("the servers set it, by auto_config");
         }
-        if (agent.configuration().filter(ExplicitSettings::isComplete).isEmpty()) {
+        if (agent.configuration()
+                .filter(ExplicitSettings::isCompleteWithGenerated)
+                .isEmpty()) {
             return unknown("Consul's configuration can't be read from here");
         }
         List<String> asked = variablesOf(protection);
