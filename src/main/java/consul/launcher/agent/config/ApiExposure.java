@@ -104,8 +104,15 @@ public record ApiExposure(ExplicitSettings explicit) {
         if (Addresses.areLocal(addressesOf("https", client)) && !Addresses.areLocal(addressesOf("http", client))) {
             return 0;
         }
-        int ifUnset = explicit.isCompleteWithGenerated() ? 0 : ConsulApiSettings.HTTPS_PORT;
+        int ifUnset = explicit.isWhollyKnown() || userOfHttpsPort().isPresent() ? 0 : ConsulApiSettings.HTTPS_PORT;
         return Math.max(0, explicit.port("https", ifUnset));
+    }
+
+    /// The listener that is set to the usual port of HTTPS, such as `grpc`.
+    public Optional<String> userOfHttpsPort() {
+        return ExplicitSettings.PORTS.stream()
+                .filter(name -> explicit.port(name, -1) == ConsulApiSettings.HTTPS_PORT)
+                .findFirst();
     }
 
     /// Whether HTTPS demands a certificate from its callers.

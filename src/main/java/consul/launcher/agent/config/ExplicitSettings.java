@@ -6,6 +6,7 @@ import consul.launcher.common.text.Booleans;
 import consul.launcher.common.variable.Variable;
 import consul.launcher.host.container.GeneratedConfig;
 import consul.launcher.host.container.GeneratedFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -311,8 +312,9 @@ public final class ExplicitSettings {
     }
 
     /// As [#isComplete], and with a running agent's generated file, which other containers don't see.
-    public boolean isCompleteWithGenerated() {
-        return isComplete() && arguments.all("config-file").noneMatch(GeneratedFiles::isMissing);
+    public boolean isWhollyKnown() {
+        var generated = arguments.all("config-file").filter(GeneratedFiles::includes);
+        return isComplete() && generated.map(Path::of).allMatch(Files::exists);
     }
 
     public AgentArguments arguments() {

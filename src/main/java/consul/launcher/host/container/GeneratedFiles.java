@@ -59,10 +59,6 @@ public record GeneratedFiles(Path directory, int launcherUid) {
         return file.matches("(?s).*/" + PREFIX + "\\d+-\\d+-\\d+/[^/]+");
     }
 
-    public static boolean isMissing(String file) {
-        return includes(file) && !Files.exists(Path.of(file));
-    }
-
     public Path path(String name) {
         return directory.resolve(name);
     }

@@ -42,9 +42,7 @@ record TlsListeners(Settings settings, ConsulVersion version, ConfigDraft draft)
     }
 
     private void planHttps() {
-        Optional<String> rival = ExplicitSettings.PORTS.stream()
-                .filter(name -> given().port(name, OFF) == ConsulApiSettings.HTTPS_PORT)
-                .findFirst();
+        Optional<String> rival = new ApiExposure(given()).userOfHttpsPort();
         if (rival.isPresent() && !draft.agent().sets("ports.https")) {
             draft.diagnostics()
                     .warn("this server doesn't serve HTTPS, since its " + rival.get() + " port is "

@@ -93,9 +93,7 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         if (isTrue("auto_config.enabled")) {
             return unknown("the servers set it, by auto_config");
         }
-        if (agent.configuration()
-                .filter(ExplicitSettings::isCompleteWithGenerated)
-                .isEmpty()) {
+        if (agent.configuration().filter(ExplicitSettings::isWhollyKnown).isEmpty()) {
             return unknown("Consul's configuration can't be read from here");
         }
         List<String> asked = variablesOf(protection);

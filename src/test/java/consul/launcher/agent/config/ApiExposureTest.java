@@ -3,6 +3,7 @@ package consul.launcher.agent.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -83,6 +84,13 @@ final class ApiExposureTest {
     @CsvSource({"-server, 0", "-config-file=/dev/shm/consul-launcher-1-2-3/secrets.json, 8501"})
     void expectsHttpsOnlyOfAServerThatTheVariablesReach(String flag, int port) {
         assertEquals(port, new ApiExposure(ExplicitSettings.of(List.of(flag))).httpsPortOfServer());
+    }
+
+    @Test
+    void expectsNoHttpsAtAPortThatAnotherListenerHas() {
+        var flags = List.of("-config-file=/dev/shm/consul-launcher-1-2-3/secrets.json", "-grpc-port=8501");
+
+        assertEquals(0, new ApiExposure(ExplicitSettings.of(flags)).httpsPortOfServer());
     }
 
     private static ApiExposure exposure(String hcl) {
