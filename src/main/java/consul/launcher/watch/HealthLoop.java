@@ -32,6 +32,8 @@ final class HealthLoop {
     /// The interval until the health check first passes, because a deployment waits for that.
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Duration CERTIFICATE_INTERVAL = Duration.ofSeconds(30);
+
     private static final String LOST = "lost client";
 
     private final WatchedAgent agent;
@@ -46,6 +48,7 @@ final class HealthLoop {
     private volatile HealthCheck health;
     private volatile boolean stopped;
     private boolean passed;
+    private Instant lookedAtCertificates = Instant.now();
 
     HealthLoop(WatchedAgent agent, ClientRestarts restarts, BooleanSupplier isEnding, Log log) {
         this.agent = agent;
@@ -57,6 +60,7 @@ final class HealthLoop {
                 agent.profile().role(),
                 agent.client(),
                 agent.clientSetup().isFargate(),
+                agent.reporting().certificates(),
                 searchesByTag ? outage::runningHosts : List::of);
         var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());
         this.stall = new RaftLogStallPoll(
@@ -122,8 +126,11 @@ final class HealthLoop {
             outage.record(health);
             if (condition == AgentCondition.CUT_OFF || health.isLockedOutBeforeFirstPass(now)) {
                 failures.warn(health.problem());
+            } else if (condition == AgentCondition.EXPIRED) {
+                failures.warn(condition.text());
             }
             warnIfLost(now);
+            warnOfExpiry();
             if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
                 restartClient(now);
             }
@@ -140,6 +147,22 @@ final class HealthLoop {
         } catch (IOException e) {
             failures.warn("can't update the health file, so health checks will ask the agent: " + e);
         }
+    }
+
+    /// Warns when an expiry comes near, and when it passes. The start has logged what held then.
+    private void warnOfExpiry() {
+        Instant before = lookedAtCertificates;
+        Instant now = Instant.now();
+        if (Duration.between(before, now).abs().compareTo(CERTIFICATE_INTERVAL) < 0) {
+            return;
+        }
+        lookedAtCertificates = now;
+        agent.reporting()
+                .certificates()
+                .first()
+                .filter(end -> !end.problem(now).equals(end.problem(before)))
+                .flatMap(end -> end.problem(now))
+                .ifPresent(problem -> log.warn(problem.line()));
     }
 
     /// A restart would find the servers, but in an outage a client with TLS would then wait for its certificate.
@@ -177,7 +200,7 @@ final class HealthLoop {
 
     boolean isLockedOut() {
         AgentCondition condition = health.condition().state();
-        return condition == AgentCondition.LOCKED_OUT || condition == AgentCondition.CUT_OFF;
+        return condition.isLockedOut() || condition == AgentCondition.CUT_OFF;
     }
 
     void stop() {

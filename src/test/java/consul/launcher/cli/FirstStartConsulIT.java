@@ -17,11 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the commands say of real agents after an ordinary mistake at their first start.
 @Tag("slow")
@@ -145,6 +150,19 @@ final class FirstStartConsulIT {
                         + ":8300 has a certificate for datacenter dc1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, hasn't done", "20, only 16 of its addresses were checked"})
+    void blamesNoPortIfOtherInstancesAreListedBeforeAServerWithoutALeader(int others, String expected) {
+        Map<String, String> tls = ClusterSecrets.certificates(cluster);
+        server(11, tls, "-bootstrap-expect=3");
+        Stream<String> closed = IntStream.range(100, 100 + others).mapToObj(subnet::address);
+        String join = Stream.concat(closed, Stream.of(subnet.address(11))).collect(Collectors.joining(" "));
+
+        LocalAgent client = client(21, Map.of("CONSUL_TLS_CA", tls.get("CONSUL_TLS_CA"), "CONSUL_RETRY_JOIN", join));
+
+        assertFalse(awaitDoctor(client, expected).contains("no server can be reached"));
+    }
+
     @Test
     void namesAServerWithoutTlsToAClientThatWaitsForItsCertificate() {
         String authority = ClusterSecrets.certificates(cluster).get("CONSUL_TLS_CA");
@@ -152,6 +170,15 @@ final class FirstStartConsulIT {
         cluster.awaitFormed();
 
         awaitDoctor(client(21, Map.of("CONSUL_TLS_CA", authority)), subnet.address(11) + ":8300 has no TLS");
+    }
+
+    @Test
+    void statusTellsAClusterThatIsBeingSecuredFromASecureOne() {
+        Map<String, String> variables = new TreeMap<>(ClusterSecrets.all(cluster));
+        variables.put("CONSUL_ACL_POLICY", "allow");
+        variables.put("CONSUL_TLS_VERIFY", "none");
+
+        await(server(11, variables), "ACLs on (anybody can write), TLS on (not required)", "status");
     }
 
     @Test

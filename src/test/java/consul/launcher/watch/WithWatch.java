@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
@@ -164,7 +165,13 @@ abstract class WithWatch {
                         () -> new ServerSearch(List.of(), List.of(), List.of()),
                         Optional.empty()),
                 new WatchedAgent.Reporting(
-                        features, _ -> {}, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+                        features,
+                        _ -> {},
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        new CertificateExpiry(environment, ExplicitSettings.of(arguments))),
                 new WatchedAgent.Stopping(
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),

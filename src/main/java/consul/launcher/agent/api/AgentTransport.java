@@ -145,7 +145,7 @@ final class AgentTransport {
         } catch (HttpException e) {
             return ApiLiveness.of(e);
         } catch (IOException e) {
-            return ApiLiveness.CLOSED;
+            return ApiLiveness.UNKNOWN;
         }
     }
 

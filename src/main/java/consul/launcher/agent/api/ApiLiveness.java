@@ -9,12 +9,14 @@ public enum ApiLiveness {
     /// The agent refuses the connection.
     CLOSED,
     /// The connection or the request times out.
-    SILENT;
+    SILENT,
+    /// The launcher's own connection fails, as with an expired certificate. The agent may work for all others.
+    UNKNOWN;
 
     static ApiLiveness of(HttpException failure) {
         return switch (failure.kind()) {
-            case REFUSED -> CLOSED;
-            case NO_CONNECTION, SILENT -> SILENT;
+            case REFUSED -> failure.isInconclusive() ? UNKNOWN : CLOSED;
+            case NO_CONNECTION, SILENT -> failure.isInconclusive() ? UNKNOWN : SILENT;
             case BROKEN, TOO_LONG -> ALIVE;
         };
     }

@@ -3,6 +3,8 @@ package consul.launcher.agent.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
+import consul.launcher.common.tls.ServedCertificate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,15 @@ public record Member(String name, String address, int port, Status status, Map<S
     /// Whether a server has a certificate authority for RPC. It may accept plain RPC all the same.
     public boolean usesTls() {
         return tags.containsKey("use_tls");
+    }
+
+    /// Connects to a server's RPC port to see that.
+    public boolean showsExpiredCertificate(Instant now) {
+        return rpcPort()
+                .filter(_ -> usesTls())
+                .flatMap(rpc -> ServedCertificate.at(address, rpc).expiry())
+                .filter(now::isAfter)
+                .isPresent();
     }
 
     /// A server's `-bootstrap-expect`; 0 for a server that can only join a cluster. Consul turns the value 1 into the

@@ -20,8 +20,8 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
     private static final String IF_LATE =
             "it runs, and may only be busy: look at the machine's load, and ask again; restart it only if it hangs";
 
-    private static final String IF_CLOSED = "start it, and look at its log. If it listens elsewhere, set"
-            + " CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
+    private static final String IF_CLOSED = "look at its log, and start it if it doesn't run. If it listens elsewhere,"
+            + " set CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
             + " and CONSUL_CLIENT_KEY";
 
     private static final String IF_NO_LEADER = "if 'consul members' lists no other server, this agent hasn't joined:"
@@ -42,7 +42,13 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
     }
 
     boolean isRefused() {
-        return condition == AgentCondition.LOCKED_OUT || condition == AgentCondition.SERVERS_REPLACED;
+        return condition.isLockedOut() || condition == AgentCondition.SERVERS_REPLACED;
+    }
+
+    /// Whether the agent may well run, although no request gets through to it.
+    boolean failsToConnect() {
+        boolean isClosed = condition == AgentCondition.API_CLOSED || condition == AgentCondition.CLIENT_CLOSED;
+        return !answers() && !patient.leader().isLate() && !isClosed;
     }
 
     /// False if the agent names a leader, or its condition belongs to an outage.
@@ -99,6 +105,7 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
             case SURVIVING -> MissingVoters.REMEDY;
             case STUCK -> "if this lasts for two minutes, kill this container; see " + Docs.runbook("hung-leader");
             case SERVERS_REPLACED -> "see " + Docs.runbook("waiting");
+            case EXPIRED -> "see " + Docs.runbook("certificate");
             case RESTARTING -> ASK_AGAIN + "; its log says why";
         };
     }

@@ -7,6 +7,7 @@ import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.log.Docs;
@@ -14,6 +15,7 @@ import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
+import consul.launcher.common.tls.CertificateEnd;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
@@ -45,6 +47,7 @@ record AgentExam(
         Settings settings,
         AgentRole role,
         Optional<RunningAgents.Agent> process,
+        CertificateExpiry certificates,
         Function<ConsulClient, AgentDiagnosis> diagnose,
         Function<ConsulClient, FormationExam> beginFormation,
         Ec2Exam ec2,
@@ -127,6 +130,13 @@ record AgentExam(
     }
 
     private Problem whyClosed(AgentDiagnosis diagnosis) {
+        Optional<CertificateEnd> expired = certificates.first().filter(end -> end.hasPassed(Instant.now()));
+        if (expired.isPresent() && diagnosis.failsToConnect()) {
+            return new Problem(
+                    "it can't be asked, since " + expired.get().source() + " expired at "
+                            + expired.get().time(),
+                    "don't restart it, since it may still work; see " + Docs.runbook("certificate"));
+        }
         return process.filter(_ -> diagnosis.condition() == AgentCondition.CLIENT_CLOSED)
                 .flatMap(client ->
                         AutoEncryptExam.ifWaiting(client, ec2.otherAddresses().orElse(List.of())))

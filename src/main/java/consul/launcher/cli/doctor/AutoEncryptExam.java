@@ -9,6 +9,7 @@ import consul.launcher.common.tls.ServedCertificate;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.process.ListeningSockets;
 import consul.launcher.host.process.RunningAgents;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
 
     private static final String WAITS = "this client opens its API only when a server has signed its certificate, ";
-    private static final int MOST_SERVERS = 5;
+    private static final String ASK_A_SERVER = "run 'consul-launcher doctor' on a server, since it signs only with a"
+            + " leader. If that passes, this client's log has Consul's reason";
+    private static final int MOST_ADDRESSES = 16;
 
     /// What one server shows. One server that can sign is enough, so the first constant outweighs the others.
     private enum Kind {
@@ -54,19 +57,34 @@ record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
                     WAITS + "and it has nobody to join",
                     "give -retry-join or CONSUL_RETRY_JOIN the servers' addresses"));
         }
-        Stream<String> named = entries.stream()
+        List<String> named = entries.stream()
                 .map(ExplicitSettings.Setting::value)
                 .filter(entry -> !JoinString.isOne(entry) && !entry.contains("{{"))
-                .map(AutoEncryptExam::hostOf);
-        List<CompletableFuture<Finding>> pending = Stream.concat(tagged.stream(), named)
+                .toList();
+        List<String> hosts = Stream.concat(
+                        tagged.stream(),
+                        named.stream().map(AutoEncryptExam::hostOf).flatMap(AutoEncryptExam::addressesOf))
                 .distinct()
-                .limit(MOST_SERVERS)
+                .toList();
+        List<CompletableFuture<Finding>> pending = hosts.stream()
+                .limit(MOST_ADDRESSES)
                 .map(host -> Deadline.inBackground(() -> ask(host)))
                 .toList();
+        boolean knowsAll = named.size() == entries.size() || !tagged.isEmpty();
+        boolean asksAll = knowsAll && pending.size() == hosts.size();
         return pending.stream()
                 .map(CompletableFuture::join)
                 .min(Comparator.comparing(Finding::kind))
-                .map(found -> new Problem(WAITS + found.fact(), found.step()));
+                .map(found -> asksAll || found.kind() == Kind.FITS
+                        ? new Problem(WAITS + found.fact(), found.step())
+                        : new Problem(
+                                WAITS + "and only " + pending.size() + " of its addresses were checked", ASK_A_SERVER));
+    }
+
+    /// The name itself, unless it stands for several servers.
+    private static Stream<String> addressesOf(String host) {
+        List<InetAddress> all = SelfJoin.lookUp(host);
+        return all.size() > 1 ? all.stream().map(InetAddress::getHostAddress) : Stream.of(host);
     }
 
     /// Consul ignores the entry's port here, and takes the client's own `ports.server`.
@@ -119,10 +137,6 @@ record AutoEncryptExam(ExplicitSettings client, List<String> tagged) {
                     "but its certificate authority doesn't vouch for the server at " + place,
                     "give it the servers' CONSUL_TLS_CA, and check that their certificate hasn't expired");
         }
-        return new Finding(
-                Kind.FITS,
-                "which the server at " + place + " hasn't done",
-                "run 'consul-launcher doctor' on a server, since it signs only with a leader. If that passes, this"
-                        + " client's log has Consul's reason");
+        return new Finding(Kind.FITS, "which the server at " + place + " hasn't done", ASK_A_SERVER);
     }
 }

@@ -23,7 +23,7 @@ record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole ro
             patient = patient.withLeaderRead(agent.readFromLeader(AgentExam.TIMEOUT));
         }
         AgentObservation seen = asReadySees(agent, patient);
-        var probe = new ConditionProbe(role, agent, context.settings().isFargate());
+        var probe = new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates());
         HealthCheck health = new SavedHealth(target).published().orElseGet(() -> check(probe, seen));
         AgentCondition condition = health.condition().state();
         if (role == AgentRole.CLIENT && !seen.hasLeader() && isUnexplained(condition)) {

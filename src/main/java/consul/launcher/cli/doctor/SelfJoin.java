@@ -73,7 +73,7 @@ record SelfJoin(List<String> running) {
                 .toList();
     }
 
-    private static List<InetAddress> lookUp(String host) {
+    static List<InetAddress> lookUp(String host) {
         try {
             return List.of(InetAddress.getAllByName(host));
         } catch (UnknownHostException e) {

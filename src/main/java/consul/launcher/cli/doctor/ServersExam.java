@@ -3,7 +3,6 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.tls.ServedCertificate;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationRule;
 import java.time.Instant;
@@ -50,7 +49,7 @@ record ServersExam(List<Member> servers, DoctorReport report) {
     /// @return whether any certificate has expired
     boolean checkCertificates(Instant now) {
         List<String> expired = aliveServers().stream()
-                .filter(server -> hasExpired(server, now))
+                .filter(server -> server.showsExpiredCertificate(now))
                 .map(Member::name)
                 .sorted()
                 .toList();
@@ -61,13 +60,6 @@ record ServersExam(List<Member> servers, DoctorReport report) {
                     "renew it, and restart these servers together; see " + Docs.runbook("certificate"));
         }
         return !expired.isEmpty();
-    }
-
-    private static boolean hasExpired(Member server, Instant now) {
-        Optional<Instant> end = server.rpcPort()
-                .filter(_ -> server.usesTls())
-                .flatMap(port -> ServedCertificate.at(server.address(), port).expiry());
-        return end.filter(now::isAfter).isPresent();
     }
 
     private List<Member> aliveServers() {

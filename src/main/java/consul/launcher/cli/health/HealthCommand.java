@@ -76,10 +76,22 @@ public final class HealthCommand implements Callable<Integer> {
             ConsulClient agent = target.client(TIMEOUT);
             AgentObservation seen = new AgentObserver(target, agent).take(RestoreService.DELAY);
             AgentRole role = configured.role().orElse(AgentRole.CLIENT);
-            return new ConditionProbe(role, agent, context.settings().isFargate()).find(seen, before);
+            return new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates())
+                    .find(seen, before);
         } catch (TlsException e) {
-            throw new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage()));
+            return unasked(new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage())), before);
+        } catch (LaunchException e) {
+            return unasked(e, before);
         }
+    }
+
+    /// A restart doesn't mend the launcher's own certificate or token, and the next start may fail for it.
+    private AgentCondition unasked(LaunchException cause, HealthCheck before) {
+        if (!before.admitted()) {
+            throw cause;
+        }
+        context.log().warn("can't ask the agent: " + cause.getMessage());
+        return AgentCondition.WAITING;
     }
 
     private void remember(HealthFile file, HealthCheck health) {

@@ -7,7 +7,6 @@ import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.TargetAgent;
-import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.status.MissingVoters;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public record OutageSurvey(TargetAgent target) {
     public Optional<MissingVoters> in(ServerAnswers answers) {
         boolean isLockedOut = new SavedHealth(target)
                 .published()
-                .filter(health -> health.condition().state() == AgentCondition.LOCKED_OUT)
+                .filter(health -> health.condition().state().isLockedOut())
                 .isPresent();
         if (isLockedOut) {
             return Optional.empty();

@@ -48,7 +48,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (json) {
             context.printLaidOut(StatusJson.of(status));
         } else {
-            context.printLaidOut(new StatusText(status, survey.unreadableCertificate(), Terminal.of(context)).text());
+            context.printLaidOut(new StatusText(status, survey.certificateFaults(), Terminal.of(context)).text());
         }
         return switch (status.level()) {
             case OK -> 0;

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.agent.servers.VoterProgress;
@@ -17,6 +18,7 @@ import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Client;
@@ -27,7 +29,6 @@ import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.AlarmFactsProbe;
-import consul.launcher.watch.status.CertificateExpiry;
 import consul.launcher.watch.status.ClusterStatus;
 import consul.launcher.watch.status.ClusterStatus.Clients;
 import consul.launcher.watch.status.ClusterStatus.Question;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Gathers the [ClusterStatus]. All sources are asked at once, and one that is late counts as unknown.
 final class StatusSurvey {
@@ -133,9 +135,16 @@ final class StatusSurvey {
                 hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(target).in(answers));
     }
 
-    /// See [CertificateExpiry#unreadableVariable].
-    Optional<String> unreadableCertificate() {
-        return new CertificateExpiry(settings.environment()).unreadableVariable();
+    /// Which certificate expires soon or has expired, and which can't be read.
+    List<String> certificateFaults() {
+        CertificateExpiry certificates = setup.agent().certificates();
+        Optional<String> expiry = certificates
+                .first()
+                .flatMap(end -> end.problem(context.clock().instant()))
+                .map(Problem::what);
+        Optional<String> unreadable =
+                certificates.unreadableVariable().map(name -> name + " is not readable as a certificate");
+        return Stream.concat(expiry.stream(), unreadable.stream()).toList();
     }
 
     private boolean mayWait() {

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /// The output of `status` as text: the servers, a summary, and the findings.
 ///
-/// @param unreadableCertificate the name of a variable that is set, but gives no certificate
-record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, Terminal terminal) {
+/// @param certificateFaults see [StatusSurvey#certificateFaults]
+record StatusText(ClusterStatus status, List<String> certificateFaults, Terminal terminal) {
 
     private static final String UNKNOWN = "unknown";
     private static final int GAP = 2;
@@ -127,16 +127,15 @@ record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, 
     private String certificate() {
         Optional<Long> days = status.facts().certificateDays();
         List<String> parts = new ArrayList<>();
-        if (days.isPresent()) {
-            parts.add(days.get() + " days left");
-        } else if (terminal.isPipe()) {
+        days.filter(left -> left >= 0).ifPresent(left -> parts.add(left + " days left"));
+        if (days.isEmpty() && terminal.isPipe()) {
             parts.add("none in CONSUL_TLS_CERT");
         }
-        unreadableCertificate.ifPresent(name -> parts.add(name + " is not readable as a certificate"));
+        parts.addAll(certificateFaults);
         if (parts.isEmpty()) {
             return fact("certificate", "CONSUL_TLS_CERT is not set", Tone.FAINT);
         }
-        Tone tone = unreadableCertificate.isPresent() ? Tone.WARNING : Tone.PLAIN;
+        Tone tone = certificateFaults.isEmpty() ? Tone.PLAIN : Tone.WARNING;
         return fact("certificate", String.join("; ", parts), tone);
     }
 
@@ -158,7 +157,7 @@ record StatusText(ClusterStatus status, Optional<String> unreadableCertificate, 
         status.protections()
                 .byLabel()
                 .forEach((label, state) -> byKind.computeIfAbsent(state.kind(), _ -> new ArrayList<>())
-                        .add(label));
+                        .add(label + state.shownGap()));
         StringBuilder lines = new StringBuilder();
         byKind.forEach((kind, labels) -> {
             String name = lines.isEmpty() ? "protections" : "";

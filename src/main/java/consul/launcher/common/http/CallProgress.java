@@ -4,7 +4,10 @@ import consul.launcher.common.http.HttpException.Kind;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
+import java.net.Proxy;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Objects;
@@ -16,11 +19,17 @@ import okhttp3.Response;
 /// Records how far one call got, to describe its failure.
 final class CallProgress extends EventListener {
 
+    private boolean knowsAddress;
     private boolean beganHandshake;
     private boolean connected;
 
     /// 0 until the response's headers have arrived.
     private int status;
+
+    @Override
+    public void connectStart(Call call, InetSocketAddress address, Proxy proxy) {
+        knowsAddress = true;
+    }
 
     @Override
     public void secureConnectStart(Call call) {
@@ -46,7 +55,7 @@ final class CallProgress extends EventListener {
         long millis = timeout.toMillis();
         String time = millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
         if (!connected) {
-            return new HttpException(Kind.NO_CONNECTION, 0, "no connection within " + time);
+            return new HttpException(Kind.NO_CONNECTION, 0, "no connection within " + time, !knowsAddress);
         }
         if (status == 0) {
             return new HttpException(Kind.SILENT, 0, "connected, but no answer within " + time);
@@ -66,7 +75,8 @@ final class CallProgress extends EventListener {
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return new HttpException(connected ? Kind.BROKEN : Kind.REFUSED, status, describe(cause));
+        boolean isPortClosed = cause instanceof ConnectException;
+        return new HttpException(connected ? Kind.BROKEN : Kind.REFUSED, status, describe(cause), !isPortClosed);
     }
 
     /// okhttp's messages about a broken response are replaced, because they quote it and it may hold a secret.

@@ -22,10 +22,16 @@ public final class HttpException extends IOException {
 
     private final Kind kind;
     private final int status;
+    private final boolean isInconclusive;
 
     /// @param status of the response, 0 if none arrived
     public HttpException(Kind kind, int status, String message) {
+        this(kind, status, message, false);
+    }
+
+    HttpException(Kind kind, int status, String message, boolean isInconclusive) {
         super(message);
+        this.isInconclusive = isInconclusive;
         this.kind = kind;
         this.status = status;
     }
@@ -36,6 +42,12 @@ public final class HttpException extends IOException {
 
     public int status() {
         return status;
+    }
+
+    /// Whether the server may well listen and work: as after a failed TLS handshake, a failed lookup of its name, or a
+    /// limit of this process.
+    public boolean isInconclusive() {
+        return isInconclusive;
     }
 
     /// Whether the server may have acted on the request. A connection that is closed without an answer doesn't

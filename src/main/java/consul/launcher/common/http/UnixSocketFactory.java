@@ -3,12 +3,14 @@ package consul.launcher.common.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Sockets for okhttp that connect to a Unix domain socket, whatever address okhttp asks for. The JDK offers only
@@ -38,6 +40,9 @@ public final class UnixSocketFactory extends UnconnectedSocketFactory {
 
         @Override
         public void connect(SocketAddress address, int timeout) throws IOException {
+            if (Files.notExists(path)) {
+                throw new ConnectException("No such file or directory");
+            }
             channel.connect(UnixDomainSocketAddress.of(path));
         }
 

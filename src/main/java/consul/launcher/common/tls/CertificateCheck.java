@@ -1,6 +1,5 @@
 package consul.launcher.common.tls;
 
-import consul.launcher.common.log.Docs;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Secret;
 import java.security.PrivateKey;
@@ -19,8 +18,6 @@ import java.util.function.Consumer;
 /// @param refusesSha1 whether Consul refuses SHA-1 signatures, as it does since 1.12, which was built with Go 1.18
 public record CertificateCheck(
         Instant now, boolean refusesSha1, Consumer<Problem> problems, Consumer<String> warnings) {
-
-    private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
 
     /// A new certificate may come from a machine whose clock is ahead. Consul retries until it is valid.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
@@ -72,14 +69,13 @@ public record CertificateCheck(
     }
 
     private void checkDates(X509Certificate certificate, String source) {
-        Instant end = end(certificate);
-        String rotate = "issue a new one (" + Docs.page("rotation.md") + ")";
-        if (!end.isAfter(now)) {
-            problem(source + " expired at " + end, rotate);
+        var end = new CertificateEnd(end(certificate), source);
+        if (end.hasPassed(now)) {
+            end.problem(now).ifPresent(problems);
         } else if (start(certificate).isAfter(now.plus(CLOCK_SKEW))) {
             problem(source + " is not valid before " + start(certificate), "wait, or correct this machine's clock");
-        } else if (end.isBefore(now.plus(EXPIRY_WARNING))) {
-            warnings.accept(source + " expires at " + end + ", and then no agent can reach a server: " + rotate);
+        } else {
+            end.problem(now).map(Problem::line).ifPresent(warnings);
         }
     }
 

@@ -2,6 +2,7 @@ package consul.launcher.start.advice;
 
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.Keyring;
@@ -18,10 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Warnings and notes about an agent that will be started. None of them stops the launch.
 ///
@@ -38,10 +37,6 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     private static final List<String> SERVER_DATA =
             List.of("raft", "raft/peers.json", "raft/raft.db", "raft/wal", "raft/snapshots", "serf/remote.keyring");
 
-    /// The sections in which Consul's configuration names TLS files: the top level, or since Consul 1.12 below `tls`.
-    private static final List<String> TLS_SECTIONS =
-            List.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.");
-
     /// All checks of an agent that will start, for `agent …` and `consul agent …` alike.
     ///
     /// @param settings including those that Consul's configuration implies
@@ -50,6 +45,10 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         warnOfUnreadableData(data);
         warnOfUser(settings, context.credentials());
         warnOfUnreadableTlsFiles();
+        new CertificateExpiry(settings.environment(), agent.explicit())
+                .firstInOwnFiles()
+                .flatMap(end -> end.problem(context.clock().instant()))
+                .ifPresent(problem -> diagnostics.warn(problem.line()));
         noteFiles();
         settings.agent()
                 .value(Variables.CONSUL_DISK_STALL_TIMEOUT)
@@ -106,13 +105,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     }
 
     private void warnOfUnreadableTlsFiles() {
-        Set<String> files = new LinkedHashSet<>();
-        for (String section : TLS_SECTIONS) {
-            for (String key : List.of("ca_file", "cert_file", "key_file")) {
-                agent.explicit().value(section + key).ifPresent(files::add);
-            }
-        }
-        for (String file : files) {
+        for (String file : agent.explicit().tlsFiles("ca_file", "cert_file", "key_file")) {
             // Unlike Path.of, File takes any text.
             if (new File(file).isFile()) {
                 Optional<String> refusal = refusalToRead(Path.of(file));

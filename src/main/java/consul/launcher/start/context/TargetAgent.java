@@ -7,6 +7,7 @@ import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.AgentSettings;
@@ -81,6 +82,11 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
             throw new LaunchException(LaunchException.FAILED, candidates.size() + " agents run here: " + remedy);
         }
         return ApiLocator.api(api, arguments());
+    }
+
+    public CertificateExpiry certificates() {
+        List<String> arguments = process().map(Agent::arguments).orElse(List.of());
+        return new CertificateExpiry(settings.environment(), ExplicitSettings.of(arguments));
     }
 
     /// The arguments of each agent that the command may refer to.

@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
@@ -124,7 +125,8 @@ final class AgentWatchFactory {
                 healthFile,
                 protections.flatMap(it -> statusLine(client, files, it)),
                 protections.map(it -> catalogPoll(client, it, clock)),
-                protections.map(_ -> formationPoll(client, profile, clock)));
+                protections.map(_ -> formationPoll(client, profile, clock)),
+                new CertificateExpiry(settings.environment(), explicit));
         var stopping = new WatchedAgent.Stopping(
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 notices(identity),

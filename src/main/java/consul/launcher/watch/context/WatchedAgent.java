@@ -1,6 +1,7 @@
 package consul.launcher.watch.context;
 
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
@@ -59,7 +60,8 @@ public record WatchedAgent(
             Optional<HealthFile> healthFile,
             Optional<StatusLine> statusLine,
             Optional<CatalogPoll> catalog,
-            Optional<FormationPoll> formation) {}
+            Optional<FormationPoll> formation,
+            CertificateExpiry certificates) {}
 
     /// @param notices EC2's termination notices; empty if this isn't an EC2 instance
     /// @param temporaryDirectory Consul's `TMPDIR`

@@ -48,6 +48,9 @@ public enum AgentCondition {
                     + " is restored",
             "see \"Waiting\" in the runbook"),
 
+    /// An agent that has worked is locked out. After a restart it wouldn't even serve its own instance.
+    EXPIRED("the agent is locked out of its cluster, and a certificate has expired", "see 'consul-launcher doctor'"),
+
     RESTARTING("the launcher is about to restart Consul", "see its log"),
 
     /// This is normal while Consul loads its data, at its start and after a recovery.
@@ -67,6 +70,10 @@ public enum AgentCondition {
     AgentCondition(String reason, String hint) {
         this.reason = reason;
         this.hint = hint;
+    }
+
+    public boolean isLockedOut() {
+        return this == LOCKED_OUT || this == EXPIRED;
     }
 
     public String reason() {

@@ -7,7 +7,9 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,7 +21,11 @@ import java.util.function.Supplier;
 /// @param runningHosts the addresses of the servers' instances that are known to run, and not known to have failed.
 ///     Called only for a server that hasn't passed the health check yet, and reaches too few voters
 public record ConditionProbe(
-        AgentRole role, ConsulClient agent, boolean isFargate, Supplier<List<String>> runningHosts) {
+        AgentRole role,
+        ConsulClient agent,
+        boolean isFargate,
+        CertificateExpiry certificates,
+        Supplier<List<String>> runningHosts) {
 
     /// Even a busy agent answers within this time.
     private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(15);
@@ -33,8 +39,8 @@ public record ConditionProbe(
     public static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
 
     /// For a caller that knows nothing of the servers' instances.
-    public ConditionProbe(AgentRole role, ConsulClient agent, boolean isFargate) {
-        this(role, agent, isFargate, List::of);
+    public ConditionProbe(AgentRole role, ConsulClient agent, boolean isFargate, CertificateExpiry certificates) {
+        this(role, agent, isFargate, certificates, List::of);
     }
 
     /// @param before the state of the health check so far
@@ -45,7 +51,18 @@ public record ConditionProbe(
         }
         // That fault is only the result of an earlier check.
         Optional<AgentCondition> fault = seen.fault().filter(found -> found != AgentCondition.STUCK);
-        return findUnlessStuck(seen.withFault(fault), before.admitted());
+        AgentCondition found = findUnlessStuck(seen.withFault(fault), before.admitted());
+        boolean isRefused = found == AgentCondition.LOCKED_OUT || found == AgentCondition.SERVERS_REPLACED;
+        return isRefused && before.admitted() && hasExpiredCertificate() ? AgentCondition.EXPIRED : found;
+    }
+
+    /// False once the agent's own files are renewed, since a restart then helps.
+    private boolean hasExpiredCertificate() {
+        Instant now = Instant.now();
+        List<Member> servers = agent.servers().toOptional().orElse(List.of());
+        return certificates.first().filter(end -> end.hasPassed(now)).isPresent()
+                || (role == AgentRole.CLIENT
+                        && servers.stream().anyMatch(server -> runs(server) && server.showsExpiredCertificate(now)));
     }
 
     private AgentCondition findUnlessStuck(AgentObservation seen, boolean admitted) {
@@ -61,6 +78,7 @@ public record ConditionProbe(
         return switch (agent.liveness(LIVENESS_TIMEOUT)) {
             case CLOSED -> role == AgentRole.CLIENT ? AgentCondition.CLIENT_CLOSED : AgentCondition.API_CLOSED;
             case SILENT -> AgentCondition.HUNG;
+            case UNKNOWN -> AgentCondition.WAITING;
             case ALIVE -> role == AgentRole.SERVER ? ofUnreadyServer(admitted) : ofUnreadyClient(admitted);
         };
     }

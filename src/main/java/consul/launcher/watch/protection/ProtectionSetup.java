@@ -2,6 +2,7 @@ package consul.launcher.watch.protection;
 
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.Keyring;
 import consul.launcher.common.settings.ContainerSettings;
@@ -10,6 +11,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,6 +65,11 @@ public record ProtectionSetup(
 
     public ProtectionSetup withOperatorObstacle(Optional<String> obstacle) {
         return new ProtectionSetup(variables, role, start, configuration, discovery, hasKeyring, obstacle);
+    }
+
+    public CertificateExpiry certificates() {
+        return new CertificateExpiry(
+                variables.environment(), configuration.orElseGet(() -> ExplicitSettings.of(List.of())));
     }
 
     /// The settings, plus those that Consul's configuration implies, such as the tag in `-retry-join`.

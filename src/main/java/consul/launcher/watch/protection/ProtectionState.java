@@ -6,7 +6,12 @@ import java.util.Map;
 /// Whether a protection works on one agent.
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
-public record ProtectionState(Kind kind, String text) {
+/// @param gap what a protection that is on still lets through, in a few words; an empty string if nothing
+public record ProtectionState(Kind kind, String text, String gap) {
+
+    public ProtectionState(Kind kind, String text) {
+        this(kind, text, "");
+    }
 
     public enum Kind {
         ON("on"),
@@ -32,6 +37,10 @@ public record ProtectionState(Kind kind, String text) {
         return new ProtectionState(Kind.ON, how);
     }
 
+    static ProtectionState partlyOn(String how, String gap) {
+        return new ProtectionState(Kind.ON, how, gap);
+    }
+
     static ProtectionState off(String why) {
         return new ProtectionState(Kind.OFF, why);
     }
@@ -48,6 +57,11 @@ public record ProtectionState(Kind kind, String text) {
         return kind == Kind.ON;
     }
 
+    /// To follow the protection's name or state.
+    public String shownGap() {
+        return gap.isEmpty() ? "" : " (" + gap + ")";
+    }
+
     public boolean isNotWorking() {
         return kind == Kind.NOT_WORKING;
     }
@@ -59,7 +73,7 @@ public record ProtectionState(Kind kind, String text) {
 
     /// With the mode `advise` explained. Scripts get the bare word.
     public ProtectionState explained() {
-        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"));
+        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"), gap);
     }
 
     /// One line for each state, with its name.
@@ -71,6 +85,6 @@ public record ProtectionState(Kind kind, String text) {
 
     /// Such as `off: CONSUL_SNAPSHOT_URL is not set`.
     public String line() {
-        return kind.label() + ": " + text;
+        return kind.label() + ": " + text + shownGap();
     }
 }

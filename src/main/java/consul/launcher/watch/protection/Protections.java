@@ -79,8 +79,8 @@ public record Protections(Map<Protection, ProtectionState> states) {
     /// All of them in one line, without their texts.
     public String list() {
         return states.keySet().stream()
-                .map(protection ->
-                        protection.label() + " " + of(protection).kind().label())
+                .map(protection -> protection.label() + " "
+                        + of(protection).kind().label() + of(protection).shownGap())
                 .collect(Collectors.joining(", "));
     }
 }

@@ -2,7 +2,7 @@ package consul.launcher.watch.protection;
 
 import static consul.launcher.watch.protection.ProtectionState.notWorking;
 import static consul.launcher.watch.protection.ProtectionState.off;
-import static consul.launcher.watch.protection.ProtectionState.on;
+import static consul.launcher.watch.protection.ProtectionState.partlyOn;
 import static consul.launcher.watch.protection.ProtectionState.unknown;
 
 import consul.launcher.agent.command.AgentRole;
@@ -21,13 +21,17 @@ import java.util.Optional;
 /// They are judged by Consul's configuration, whether the user or the launcher wrote it.
 record SecurityRules(ProtectionSetup agent, Observations observed) {
 
+    private static final String NOT_REQUIRED = "not required";
+
     ProtectionState gossipKey() {
         if (!agent.hasKeyring() && !isSet("encrypt")) {
             return unconfigured(Protection.GOSSIP_KEY, "encrypt", Variables.CONSUL_ENCRYPT.name());
         }
         return turnedOff("encrypt_verify_outgoing")
                 .map(setting -> off(setting.by() + " is false, so this agent doesn't encrypt its gossip"))
-                .orElse(on("gossip is encrypted"));
+                .orElse(partlyOn(
+                        "gossip is encrypted",
+                        turnedOff("encrypt_verify_incoming").isPresent() ? NOT_REQUIRED : ""));
     }
 
     ProtectionState acls() {
@@ -42,7 +46,7 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
             return notWorking(fault.get());
         }
         String policy = find("acl.default_policy").map(Setting::value).orElse("allow");
-        return on("the default policy is " + policy);
+        return partlyOn("the default policy is " + policy, policy.equals("deny") ? "" : "anybody can write");
     }
 
     /// In exec mode no operator creates the tokens. That is a fault unless the cluster is known to have them already.
@@ -78,10 +82,11 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         }
         boolean isRequired = isTrue("verify_outgoing") || isTrue("verify_server_hostname");
         if (isRequired) {
-            return on("RPC to the servers is encrypted");
+            boolean takesPlainRpc = agent.isServer() && !isTrue("verify_incoming");
+            return partlyOn("RPC to the servers is encrypted", takesPlainRpc ? NOT_REQUIRED : "");
         }
         return isSet("cert_file") || isTrue("auto_encrypt.tls")
-                ? on("it is offered, but not required")
+                ? partlyOn("it is offered", NOT_REQUIRED)
                 : off("Consul has an authority, but no certificate, and verify_outgoing is not on");
     }
 

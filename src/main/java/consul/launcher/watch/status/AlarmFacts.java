@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param hasPlan whether a recovery plan is pending
 /// @param failureTolerance how many more voters may fail
 /// @param snapshotOverdue only the leader reports this
-/// @param certificateDays the days until the servers' certificate or its CA expires; negative afterwards
+/// @param certificateDays the days until the agent's certificate or its CA expires; negative afterwards
 /// @param diskPercent the used share of the data directory's disk
 /// @param excessMinQuorum autopilot's setting, if it waits for an administrator to lower it
 public record AlarmFacts(

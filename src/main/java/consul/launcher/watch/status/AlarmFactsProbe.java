@@ -130,7 +130,7 @@ public record AlarmFactsProbe(
     }
 
     private Optional<Long> certificateDays() {
-        return new CertificateExpiry(setup.settings().environment()).daysLeft(clock.instant());
+        return setup.certificates().first().map(end -> end.daysLeft(clock.instant()));
     }
 
     /// Computed as `df` does, without the blocks that are reserved for root.

@@ -4,6 +4,7 @@ import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.agent.servers.Voters.Voter;
+import consul.launcher.common.tls.CertificateEnd;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
@@ -52,7 +53,6 @@ public record ClusterStatus(
             "don't restore by hand. If this lasts, run 'consul-launcher recovery status' on the leader";
 
     /// The thresholds of the templates' alarms.
-    private static final int FEWEST_CERTIFICATE_DAYS = 30;
 
     private static final int FULL_DISK_PERCENT = 85;
 
@@ -241,7 +241,7 @@ public record ClusterStatus(
         if (days < 0) {
             return Optional.of(new Finding(Level.CRITICAL, "the certificate has expired", "certificate"));
         }
-        return days < FEWEST_CERTIFICATE_DAYS
+        return days < CertificateEnd.DAYS_OF_WARNING
                 ? Optional.of(warning("the certificate expires soon", "certificate"))
                 : Optional.empty();
     }

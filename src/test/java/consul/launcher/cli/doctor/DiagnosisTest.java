@@ -98,13 +98,21 @@ final class DiagnosisTest {
     void doctorGivesTheReasonOfEachConditionAndARemedy(AgentCondition condition) throws IOException {
         publish(condition);
         own.leader = switch (condition) {
-            case SURVIVING, CUT_OFF, NO_SERVER, LOCKED_OUT, SERVERS_REPLACED, API_CLOSED, CLIENT_CLOSED, HUNG -> "";
+            case SURVIVING,
+                    CUT_OFF,
+                    NO_SERVER,
+                    LOCKED_OUT,
+                    SERVERS_REPLACED,
+                    API_CLOSED,
+                    CLIENT_CLOSED,
+                    HUNG,
+                    EXPIRED -> "";
             case WORKING, WAITING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, STUCK, RESTARTING -> own.leader;
         };
         int expected = switch (condition) {
             case WORKING, WAITING, LOG_BEHIND, NOT_VOTING, VOTE_UNKNOWN, RESTARTING -> 0;
             case LOG_DIVERGED, STUCK, SURVIVING, CUT_OFF, NO_SERVER, LOCKED_OUT, SERVERS_REPLACED -> 1;
-            case API_CLOSED, CLIENT_CLOSED, HUNG -> 1;
+            case API_CLOSED, CLIENT_CLOSED, HUNG, EXPIRED -> 1;
         };
 
         assertEquals(expected, run("doctor"), this::said);

@@ -8,11 +8,16 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.CertificateExpiry;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.common.variable.Environment;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
+import consul.launcher.testkit.ServerCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +55,9 @@ final class ConditionProbeTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
 
+    private CertificateExpiry certificates =
+            new CertificateExpiry(new Environment(Map.of()), ExplicitSettings.of(List.of()));
+
     ConditionProbeTest() {
         agent.ip = "127.0.0.1";
         agent.configuration = List.of(agent.asVoter());
@@ -58,7 +66,7 @@ final class ConditionProbeTest {
     @ParameterizedTest
     @CsvSource({"false, WORKING", "true, WAITING"})
     void admitsAClientBeforeARestoreUnlessAnApplicationMayDependOnIt(boolean isFargate, AgentCondition expected) {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate, certificates);
 
         assertEquals(expected, probe.find(READY.withRestorePending(true), STARTING));
     }
@@ -164,7 +172,7 @@ final class ConditionProbeTest {
     @Test
     void takesRunningInstancesThatRefuseConnectionsForAnOutage() {
         agent.configuration = List.of(agent.asVoter(), voterAt("127.0.0.2:1"), voterAt("127.0.0.2:2"));
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), false, () -> List.of("127.0.0.2"));
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates, () -> List.of("127.0.0.2"));
 
         assertEquals(AgentCondition.SURVIVING, probe.find(AgentObservation.NONE, STARTING));
     }
@@ -222,7 +230,7 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.WAITING,
-                new ConditionProbe(role, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(role, agent.open(), false, certificates).find(AgentObservation.NONE, ADMITTED));
     }
 
     @ParameterizedTest
@@ -252,7 +260,8 @@ final class ConditionProbeTest {
 
         assertEquals(
                 expected,
-                new ConditionProbe(AgentRole.CLIENT, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates)
+                        .find(AgentObservation.NONE, ADMITTED));
     }
 
     /// With its growing pauses between attempts, Consul sometimes takes longer than a hung agent is waited for.
@@ -268,19 +277,33 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.LOCKED_OUT,
-                new ConditionProbe(role, agent.open(), false).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(role, agent.open(), false, certificates).find(AgentObservation.NONE, ADMITTED));
+    }
+
+    @Test
+    void goesOnPassingALockedOutClientThatARestartWouldLeaveWithItsExpiredCertificate() {
+        var expired = ServerCertificate.of("client.dc1.consul", Duration.ZERO);
+        certificates = new CertificateExpiry(new Environment(expired.variables()), ExplicitSettings.of(List.of()));
+        agent.members = List.of(new Member("s", "10.0.0.2", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
+        agent.next.put(LEADER, MockServers.reply(500, "rpc error making call: EOF"));
+
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates);
+        HealthCheck health = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
+
+        assertTrue(health.condition().state().isLockedOut());
+        assertTrue(health.passes(Instant.MAX));
     }
 
     @Test
     void takesAClosedPortForNoHang() {
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false);
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false, certificates);
 
         assertEquals(AgentCondition.API_CLOSED, probe.find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
     void failsAClientThatStaysClosedAsEarlyAsOneThatIsLockedOut() {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false, certificates);
 
         HealthCheck closed = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
@@ -289,7 +312,7 @@ final class ConditionProbeTest {
     }
 
     private ConditionProbe server() {
-        return new ConditionProbe(AgentRole.SERVER, agent.open(), false);
+        return new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates);
     }
 
     private static RaftServer voterAt(String address) {
