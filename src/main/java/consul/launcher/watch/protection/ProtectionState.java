@@ -57,7 +57,7 @@ public record ProtectionState(Kind kind, String text, String gap) {
         return kind == Kind.ON;
     }
 
-    /// To follow the protection's name or state.
+    /// For a list of the protections, which leaves their texts out.
     public String shownGap() {
         return gap.isEmpty() ? "" : " (" + gap + ")";
     }
@@ -85,6 +85,6 @@ public record ProtectionState(Kind kind, String text, String gap) {
 
     /// Such as `off: CONSUL_SNAPSHOT_URL is not set`.
     public String line() {
-        return kind.label() + ": " + text + shownGap();
+        return kind.label() + ": " + text;
     }
 }

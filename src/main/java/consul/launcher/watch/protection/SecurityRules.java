@@ -2,6 +2,7 @@ package consul.launcher.watch.protection;
 
 import static consul.launcher.watch.protection.ProtectionState.notWorking;
 import static consul.launcher.watch.protection.ProtectionState.off;
+import static consul.launcher.watch.protection.ProtectionState.on;
 import static consul.launcher.watch.protection.ProtectionState.partlyOn;
 import static consul.launcher.watch.protection.ProtectionState.unknown;
 
@@ -27,11 +28,12 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         if (!agent.hasKeyring() && !isSet("encrypt")) {
             return unconfigured(Protection.GOSSIP_KEY, "encrypt", Variables.CONSUL_ENCRYPT.name());
         }
+        ProtectionState ifEncrypted = turnedOff("encrypt_verify_incoming").isPresent()
+                ? partlyOn("gossip is encrypted, but that is not required", NOT_REQUIRED)
+                : on("gossip is encrypted");
         return turnedOff("encrypt_verify_outgoing")
                 .map(setting -> off(setting.by() + " is false, so this agent doesn't encrypt its gossip"))
-                .orElse(partlyOn(
-                        "gossip is encrypted",
-                        turnedOff("encrypt_verify_incoming").isPresent() ? NOT_REQUIRED : ""));
+                .orElse(ifEncrypted);
     }
 
     ProtectionState acls() {
@@ -46,7 +48,8 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
             return notWorking(fault.get());
         }
         String policy = find("acl.default_policy").map(Setting::value).orElse("allow");
-        return partlyOn("the default policy is " + policy, policy.equals("deny") ? "" : "anybody can write");
+        String how = "the default policy is " + policy;
+        return policy.equals("deny") ? on(how) : partlyOn(how + ", so anybody can write", "anybody can write");
     }
 
     /// In exec mode no operator creates the tokens. That is a fault unless the cluster is known to have them already.
@@ -82,11 +85,12 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         }
         boolean isRequired = isTrue("verify_outgoing") || isTrue("verify_server_hostname");
         if (isRequired) {
-            boolean takesPlainRpc = agent.isServer() && !isTrue("verify_incoming");
-            return partlyOn("RPC to the servers is encrypted", takesPlainRpc ? NOT_REQUIRED : "");
+            return agent.isServer() && !isTrue("verify_incoming")
+                    ? partlyOn("RPC to the servers is encrypted, but this server takes plain RPC too", NOT_REQUIRED)
+                    : on("RPC to the servers is encrypted");
         }
         return isSet("cert_file") || isTrue("auto_encrypt.tls")
-                ? partlyOn("it is offered", NOT_REQUIRED)
+                ? partlyOn("it is offered, but not required", NOT_REQUIRED)
                 : off("Consul has an authority, but no certificate, and verify_outgoing is not on");
     }
 

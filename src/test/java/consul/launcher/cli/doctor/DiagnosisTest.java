@@ -278,14 +278,15 @@ final class DiagnosisTest {
     }
 
     @Test
-    void statusNamesAnUnreadableCertificateBesideTheDaysOfItsAuthority() {
+    void statusNamesAnUnreadableCertificateBesideTheExpiryOfItsAuthority() {
         line.variables.put(
                 "CONSUL_TLS_CA", ServerCertificate.valid().authority().certificatePem());
         line.variables.put("CONSUL_TLS_CERT_FILE", home.resolve("missing.pem").toString());
 
         run("status");
 
-        line.out.assertHas(" days left; CONSUL_TLS_CERT_FILE is not readable as a certificate\n");
+        line.out.assertHas(
+                "CONSUL_TLS_CA expired at 1971-01-01T00:00:00Z; CONSUL_TLS_CERT_FILE is not readable as a certificate\n");
     }
 
     @Test
