@@ -7,7 +7,7 @@ mock_provider "aws" {
 variables {
   vpc_id     = "vpc-0123456789abcdef0"
   subnet_ids = ["subnet-a", "subnet-b", "subnet-c"]
-  image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:2.0"
+  image      = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/team/consul-launcher:2.1"
   alarms     = { topic_arn = "arn:aws:sns:eu-central-1:123456789012:on-call" }
   prometheus = { security_group_id = "sg-0123456789abcdef0" }
 }
@@ -345,7 +345,7 @@ run "five_arm_servers_with_existing_cluster_and_tls_without_snapshots" {
     servers             = 5
     architecture        = "arm64"
     datacenter          = "west"
-    image               = "registry.example/consul-launcher:2.0"
+    image               = "registry.example/consul-launcher:2.1"
     snapshots           = false
     server_environment  = { CONSUL_QUORUM_RECOVERY = "auto" }
     secrets_kms_key_arn = "arn:aws:kms:eu-central-1:123456789012:key/ours"
