@@ -216,7 +216,7 @@ public final class DoctorCommand {
         } else if (new DataExam(context, planned, report).isWaitingStandby()) {
             report.skipped("ports", "in use by the client for which this standby waits");
         } else if (planned instanceof LaunchPlan plan) {
-            new PortExam(context.settings().container(), report).run(plan);
+            new PortExam(context, report).run(plan);
         } else {
             report.skipped("ports", "not checked until the settings are right");
         }

@@ -1,94 +1,125 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.text.IpAddress;
+import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Checks that the agent's ports are free, by listening on each for a moment.
 /// <https://developer.hashicorp.com/consul/docs/install/ports>
-record PortExam(ContainerSettings container, DoctorReport report) {
+record PortExam(LauncherContext context, DoctorReport report) {
 
-    private static final int SERVER_RPC = 8300;
-    private static final int LAN_GOSSIP = 8301;
-    private static final int WAN_GOSSIP = 8302;
-    private static final int HTTP = 8500;
-    private static final int DNS = 8600;
+    private static final InetAddress EVERY_ADDRESS = InetAddress.ofLiteral("0.0.0.0");
 
-    /// Servers listen here by default since Consul 1.14.
-    private static final int GRPC_TLS = 8503;
+    /// Consul's default ports. A server has `grpc_tls` since Consul 1.14.
+    private static final Map<String, Integer> DEFAULTS =
+            Map.of("server", 8300, "serf_lan", 8301, "serf_wan", 8302, "http", 8500, "grpc_tls", 8503, "dns", 8600);
+
+    /// @param address empty for a template, which only Consul resolves. Then every address is tried.
+    private record Listener(int port, boolean udp, Optional<InetAddress> address) {
+
+        boolean canListenAt(int tried) {
+            InetAddress local = address.orElse(EVERY_ADDRESS);
+            try (var _ = udp ? new DatagramSocket(tried, local) : new ServerSocket(tried, 1, local)) {
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        String host() {
+            return address.map(InetAddress::getHostAddress).orElse("a template's address");
+        }
+    }
 
     void run(LaunchPlan plan) {
-        List<String> taken = takenPorts(plan);
-        if (taken.isEmpty()) {
+        List<Listener> refused = listeners(plan);
+        refused.removeIf(listener -> listener.port() <= 0 || listener.canListenAt(listener.port()));
+        Optional<Listener> foreign =
+                refused.stream().filter(each -> !each.canListenAt(0)).findFirst();
+        List<Listener> taken = refused.stream().filter(this::mustBeInUse).toList();
+        if (refused.isEmpty()) {
             report.ok("ports", "the agent's ports are free");
+        } else if (foreign.isPresent()) {
+            report.problem("ports", foreign.get().host() + " is no address of this host", "correct its setting");
+        } else if (taken.isEmpty()) {
+            report.unchecked("ports", "not checked: " + text(refused));
         } else {
-            report.problem(
-                    "ports",
-                    "in use: " + String.join(", ", taken),
-                    "find out who listens there ('ss -lntup' on the host), often another Consul, and stop it");
+            report.problem("ports", "in use: " + text(taken), remedy(taken));
         }
     }
 
-    /// The ports that are in use, such as `8301/udp on 10.0.0.1`.
-    private List<String> takenPorts(LaunchPlan plan) {
+    /// Java throws the same exception for a port in use as for a privileged one.
+    private boolean mustBeInUse(Listener refused) {
+        boolean isAllowed = refused.port() >= 1024 || context.credentials().canBindPrivilegedPorts();
+        return isAllowed && refused.address().isPresent();
+    }
+
+    /// Such as `8301/udp on 10.0.0.1`.
+    private static String text(List<Listener> listeners) {
+        return listeners.stream()
+                .map(each -> each.port() + (each.udp() ? "/udp on " : "/tcp on ") + each.host())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String remedy(List<Listener> taken) {
+        String search = "find out who listens there ('ss -lntup' on the host)";
+        return taken.stream().allMatch(listener -> listener.port() == 53)
+                ? search + ". If it is the host's resolver, keep it, and give Consul other addresses in addresses.dns"
+                : search + ", often another Consul, and stop it";
+    }
+
+    private List<Listener> listeners(LaunchPlan plan) {
+        ContainerSettings container = context.settings().container();
         Path config = container.configDirectory().value();
         var agent = ExplicitSettings.read(plan.agentArguments(), List.of(), config, container.localConfig());
-        InetAddress bind = address(agent.value("-bind", "bind_addr"), "0.0.0.0");
-        InetAddress client = address(agent.value("-client", "client_addr"), "127.0.0.1");
+        // This has the generated keys, such as the port of HTTPS, but not the derived flags.
+        var configured = plan.membership()
+                .setup()
+                .flatMap(ProtectionSetup::configuration)
+                .orElse(agent);
+        InetAddress bind =
+                agent.value("-bind", "bind_addr").flatMap(IpAddress::parse).orElse(EVERY_ADDRESS);
+        String client = agent.value("-client", "client_addr").orElse("127.0.0.1");
         boolean server = plan.role().equals(Optional.of(AgentRole.SERVER));
 
-        List<String> taken = new ArrayList<>();
-        if (server) {
-            tryTcp(bind, port(agent, "-server-port", "ports.server", SERVER_RPC), taken);
+        List<Listener> listeners = new ArrayList<>();
+        for (String name : server ? List.of("server", "serf_lan", "serf_wan") : List.of("serf_lan")) {
+            add(listeners, name, configured.port(name, DEFAULTS.getOrDefault(name, 0)), Optional.of(bind));
         }
-        tryTcpAndUdp(bind, port(agent, "-serf-lan-port", "ports.serf_lan", LAN_GOSSIP), taken);
-        if (server) {
-            tryTcpAndUdp(bind, port(agent, "-serf-wan-port", "ports.serf_wan", WAN_GOSSIP), taken);
+        for (String name : List.of("http", "https", "grpc", "grpc_tls", "dns")) {
+            int port = configured.port(name, server || !name.equals("grpc_tls") ? DEFAULTS.getOrDefault(name, 0) : 0);
+            String addresses = configured
+                    .value("addresses." + name)
+                    .filter(own -> !own.isBlank())
+                    .orElse(client);
+            for (String address : addresses.contains("{{") ? List.of(addresses) : Addresses.words(addresses)) {
+                if (!address.startsWith("unix://")) {
+                    add(listeners, name, port, IpAddress.parse(address));
+                }
+            }
         }
-        tryTcp(client, port(agent, "-http-port", "ports.http", HTTP), taken);
-        if (server && !agent.has("-grpc-tls-port", "ports.grpc_tls")) {
-            tryTcp(client, GRPC_TLS, taken);
-        }
-        tryTcpAndUdp(client, port(agent, "-dns-port", "ports.dns", DNS), taken);
-        return taken;
+        return listeners;
     }
 
-    /// The port to try. Returns 0, which is always free, for a port that is turned off or privileged.
-    private static int port(ExplicitSettings agent, String flag, String key, int otherwise) {
-        int port = agent.port(flag, key, otherwise);
-        return port < 1024 ? 0 : port;
-    }
-
-    /// The address, unless it is a template or a list.
-    private static InetAddress address(Optional<String> address, String otherwise) {
-        return address.flatMap(IpAddress::parse).orElseGet(() -> InetAddress.ofLiteral(otherwise));
-    }
-
-    private static void tryTcp(InetAddress address, int port, List<String> taken) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(address, port));
-        } catch (IOException e) {
-            taken.add(port + "/tcp on " + address.getHostAddress());
-        }
-    }
-
-    private static void tryTcpAndUdp(InetAddress address, int port, List<String> taken) {
-        tryTcp(address, port, taken);
-        try (DatagramSocket socket = new DatagramSocket(null)) {
-            socket.bind(new InetSocketAddress(address, port));
-        } catch (IOException e) {
-            taken.add(port + "/udp on " + address.getHostAddress());
+    private static void add(List<Listener> listeners, String name, int port, Optional<InetAddress> address) {
+        listeners.add(new Listener(port, /* udp= */ false, address));
+        if (name.equals("dns") || name.startsWith("serf_")) {
+            listeners.add(new Listener(port, /* udp= */ true, address));
         }
     }
 }

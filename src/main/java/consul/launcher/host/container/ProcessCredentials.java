@@ -15,6 +15,7 @@ public record ProcessCredentials(int uid, long capabilities) {
     private static final int CAP_KILL = 5;
     private static final int CAP_SETGID = 6;
     private static final int CAP_SETUID = 7;
+    private static final int CAP_NET_BIND_SERVICE = 10;
 
     /// @param status `/proc/self/status`
     public static ProcessCredentials read(Path status) {
@@ -43,6 +44,10 @@ public record ProcessCredentials(int uid, long capabilities) {
     /// Whether a signal to another user's process arrives.
     public boolean canSignalOthers() {
         return has(CAP_KILL);
+    }
+
+    public boolean canBindPrivilegedPorts() {
+        return has(CAP_NET_BIND_SERVICE);
     }
 
     boolean canChangeUser() {

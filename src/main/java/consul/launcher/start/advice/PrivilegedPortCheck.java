@@ -15,9 +15,6 @@ record PrivilegedPortCheck(LauncherContext context, Privileges user, Diagnostics
 
     private static final int FIRST_UNPRIVILEGED_BY_DEFAULT = 1024;
 
-    /// This capability's bit in a process's capability set, from `linux/capability.h`.
-    private static final long NET_BIND_SERVICE = 1L << 10;
-
     void run(ExplicitSettings explicit) {
         for (String name : ExplicitSettings.PORTS) {
             int port = explicit.port(name, -1);
@@ -52,7 +49,7 @@ record PrivilegedPortCheck(LauncherContext context, Privileges user, Diagnostics
     }
 
     private boolean launcherHasCapability() {
-        return (context.credentials().capabilities() & NET_BIND_SERVICE) != 0;
+        return context.credentials().canBindPrivilegedPorts();
     }
 
     private String remedy() {

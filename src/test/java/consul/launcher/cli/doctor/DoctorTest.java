@@ -560,7 +560,11 @@ final class DoctorTest {
         "8503, 127.0.5.9, agent, false",
         "9301, 127.0.5.9, agent -serf-lan-port=9301, true",
         "8301, 127.0.5.9, agent -serf-lan-port=9301, false",
-        "8503, 127.0.5.9, agent -server -bootstrap-expect=3 -grpc-tls-port=-1, false"
+        "8503, 127.0.5.9, agent -server -bootstrap-expect=3 -grpc-tls-port=-1, false",
+        "8502, 127.0.5.9, agent -grpc-port=8502, true",
+        "8501, 127.0.5.9, agent -https-port=8501, true",
+        "8600, 127.0.5.10, agent -hcl=addresses{dns=\"127.0.5.10\"}, true",
+        "8600, 127.0.5.9, agent -hcl=addresses{dns=\"127.0.5.10\"}, false"
     })
     void tellsWhichPortIsTaken(int port, String address, String command, boolean told) throws IOException {
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.ofLiteral(address))) {
@@ -569,6 +573,21 @@ final class DoctorTest {
             boolean named = ports.contains("in use: " + other.getLocalPort() + "/tcp on " + address);
             assertEquals(told, named && ports.contains("stop it"), this::said);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            127.0.5.9 127.0.5.10      | problem .*in use: 9600/tcp on 127.0.5.10.*
+            {{ GetInterfaceIP "lo" }} | - .*not checked: 9600/tcp.*
+            192.0.2.1                 | problem .*192.0.2.1 is no address of this host.*
+            """)
+    void callsAPortTakenOnlyAtAnAddressWhereConsulWillListen(String addresses, String row) throws IOException {
+        variables.put("CONSUL_CLIENT", addresses);
+        try (var _ = new ServerSocket(9600, 1, InetAddress.ofLiteral("127.0.5.10"))) {
+            doctor("agent", "-dns-port=9600", "-http-port=-1");
+        }
+
+        assertTrue(line("ports").matches("(?s)" + row), this::said);
     }
 
     @Test
