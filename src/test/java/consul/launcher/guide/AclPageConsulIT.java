@@ -1,7 +1,10 @@
 package consul.launcher.guide;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.DocPage;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The steps and commands of docs/acl.md and docs/rotation.md, on a living cluster of a server and a client.
 @Tag("slow")
@@ -39,10 +44,9 @@ final class AclPageConsulIT {
     private final Map<String, String> secrets = new HashMap<>();
 
     @BeforeEach
-    void form() throws IOException {
+    void prepare() throws IOException {
         cluster = LocalCluster.ofBuiltLauncher(directory, List.of(SERVER.address()));
         Files.copy(Path.of("docs/examples/agent-policy.hcl"), directory.resolve("agent-policy.hcl"));
-        deploy("");
     }
 
     /// The server first, then the client, which lives with the new server meanwhile.
@@ -68,6 +72,7 @@ final class AclPageConsulIT {
 
     @Test
     void enablesAclsOnALivingCluster() throws IOException {
+        deploy("");
         deploy(acl("allow"));
         LocalCluster.until("the ACL system to be ready", () -> server().log().contains("initializing acls"));
         run("acl.md", "Tokens by hand", Map.of());
@@ -93,6 +98,7 @@ final class AclPageConsulIT {
 
     @Test
     void encryptsGossipOfALivingClusterAndRotatesItsKey() throws IOException {
+        deploy("");
         secrets.put("CONSUL_ENCRYPT", FIRST_KEY);
         deploy(", \"encrypt_verify_incoming\": false, \"encrypt_verify_outgoing\": false");
         deploy(", \"encrypt_verify_incoming\": false");
@@ -103,6 +109,65 @@ final class AclPageConsulIT {
         Running.Finished keys =
                 RealConsul.find().run(SERVER.address(), "keyring", "-list").exits(0);
         assertTrue(!keys.stdout().contains(FIRST_KEY) && keys.stdout().contains("[2/2]"), keys::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"always, left", "never, failed"})
+    void changesNoGossipKeyWhileAClientIsAway(String leave, String status) {
+        formEncrypted(leave).stop();
+        server().awaitStatus(CLIENT.id(), status);
+        String before = keys();
+
+        Running.Finished refused = pasteRotation("");
+
+        assertEquals(before, keys());
+        assertTrue(refused.stdout().matches("(?s).*" + CLIENT.id() + ".*exit code 1\n"), refused::toString);
+
+        RealConsul.find()
+                .run(SERVER.address(), "force-leave", "-prune", CLIENT.id())
+                .exits(0);
+        LocalCluster.until(
+                "the client to be forgotten",
+                () -> server().statusOf(CLIENT.id()).isEmpty());
+        pasteRotation("");
+        assertFalse(keys().contains(FIRST_KEY));
+    }
+
+    @Test
+    void stopsTheRotationOfTheGossipKeyAtItsFirstFailure() {
+        formEncrypted("always");
+
+        Running.Finished failed = pasteRotation("NEW=short\n");
+
+        assertTrue(failed.stdout().endsWith("exit code 1\n"), failed::toString);
+        assertFalse(failed.stdout().contains("Removing"), failed::toString);
+    }
+
+    /// Returns the client.
+    private LocalAgent formEncrypted(String leave) {
+        cluster.start(SERVER, Map.of("CONSUL_ENCRYPT", FIRST_KEY, "CONSUL_RAFT_MULTIPLIER", "1"));
+        LocalAgent client = cluster.start(CLIENT, Map.of("CONSUL_ENCRYPT", FIRST_KEY, "CONSUL_LEAVE", leave));
+        cluster.awaitFormed();
+        return client;
+    }
+
+    private String keys() {
+        return RealConsul.find()
+                .run(SERVER.address(), "keyring", "-list")
+                .exits(0)
+                .stdout();
+    }
+
+    /// Runs the commands as a person's shell does, which goes on after a failure. That shell must stay open.
+    private Running.Finished pasteRotation(String before) {
+        String block = new DocPage(Path.of("docs/rotation.md")).block("The gossip key");
+        return Command.of("sh", "-c", before + block + "echo \"exit code $?\"")
+                .without("CONSUL_")
+                .with("OLD", FIRST_KEY)
+                .with("CONSUL_HTTP_ADDR", SERVER.address() + ":8500")
+                .before(RealConsul.find().binary().resolveSibling(""))
+                .run()
+                .exits(0);
     }
 
     private LocalAgent server() {
