@@ -519,8 +519,6 @@
                     <outputFormat>json</outputFormat>
                     <includeProvidedScope>false</includeProvidedScope>
                     <includeTestScope>false</includeTestScope>
-                    <!-- The same sources give the same file. -->
-                    <includeBomSerialNumber>false</includeBomSerialNumber>
                 </configuration>
             </plugin>
             <plugin>

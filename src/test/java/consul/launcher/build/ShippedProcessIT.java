@@ -2,6 +2,7 @@ package consul.launcher.build;
 
 import static consul.launcher.testkit.Unchecked.delete;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -57,6 +58,16 @@ final class ShippedProcessIT {
         assertEquals(
                 files,
                 libraries().stream().map(file -> file.getFileName().toString()).collect(Collectors.toSet()));
+    }
+
+    /// GitHub's `actions/attest` recognizes CycloneDX by these fields, and fails the release without one.
+    @Test
+    void hasAnSbomThatCanBeAttested() throws IOException {
+        JsonNode sbom = new ObjectMapper().readTree(Path.of("target/bom.json").toFile());
+
+        for (String field : List.of("bomFormat", "specVersion", "serialNumber")) {
+            assertTrue(sbom.hasNonNull(field), field);
+        }
     }
 
     /// Of one directory with all classes, because jdeps wants a module path for jars that are modules.
