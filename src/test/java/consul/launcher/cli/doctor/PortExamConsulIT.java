@@ -17,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({"setpriv", Needs.NAMESPACES})
 final class PortExamConsulIT {
 
+    /// With its own processes, since `doctor` tries no port if it sees an agent, such as another test's.
+    private static final List<String> APART = List.of("bin/lib/apart", "unshare", "--pid", "--fork", "--mount-proc");
+
     @TempDir
     private Path home;
 
@@ -47,7 +50,7 @@ final class PortExamConsulIT {
         List<Object> stub =
                 List.of(java, "-cp", System.getProperty("java.class.path"), PortExamConsulIT.class.getName());
         List<Object> doctor = List.of(Command.LAUNCHER.resolve("consul-launcher"), "doctor", "agent", "-server");
-        String output = Command.of("bin/lib/apart", stub, prefix, doctor, "-bootstrap-expect=1", "-dns-port=53")
+        String output = Command.of(APART, stub, prefix, doctor, "-bootstrap-expect=1", "-dns-port=53")
                 .without("CONSUL_")
                 .with("CONSUL_METADATA", "none")
                 .with("CONSUL_DISABLE_PERM_MGMT", "1")
