@@ -72,8 +72,8 @@
         <test.hidden>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI,AWS_CONTAINER_CREDENTIALS_FULL_URI</test.hidden>
 
         <!-- Checks -->
-        <error-prone.version>2.52.0</error-prone.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <error-prone.version>2.54.0</error-prone.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
     </properties>
 

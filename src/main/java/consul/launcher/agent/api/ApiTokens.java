@@ -58,7 +58,7 @@ final class ApiTokens {
             management.ifPresent(tokens::add);
         }
         tokens.add(regular);
-        return tokens;
+        return List.copyOf(tokens);
     }
 
     /// Another server may or may not have `CONSUL_SERVER_ACCESS=strict`, so over HTTPS both recovery tokens are tried.

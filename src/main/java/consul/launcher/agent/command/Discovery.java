@@ -8,6 +8,7 @@ import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +138,7 @@ public record Discovery(
         variables.put(Variables.TAG_KEY.name(), tag.get().key());
         variables.put(Variables.TAG_VALUE.name(), tag.get().value());
         region.ifPresent(name -> variables.put(Variables.AWS_REGION.name(), name));
-        return variables;
+        return Collections.unmodifiableMap(variables);
     }
 
     /// The launcher keeps to its own tag, since Consul's may be a wider one, such as that of all ECS instances.

@@ -30,6 +30,6 @@ public record NodeMetaFlags(ConfiguredAgent agent, Identity identity, Diagnostic
                     + flags.size() + " more, which a server needs for recovery and restore");
             return List.of();
         }
-        return flags;
+        return List.copyOf(flags);
     }
 }

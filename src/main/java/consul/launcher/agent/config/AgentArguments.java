@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Arguments of `consul agent` as Go's `flag` package reads them: `-x v`, `-x=v`, `--x v`, `--x=v`, booleans alone or
+/// Arguments of `consul agent` as Go's flag package reads them: `-x v`, `-x=v`, `--x v`, `--x=v`, booleans alone or
 /// with `=`. Reading ends at `--`, at the first word that is no flag, and at the first that Consul will refuse. The
 /// words themselves are never changed.
 ///

@@ -10,7 +10,6 @@ import consul.launcher.common.json.JsonException;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -44,7 +43,7 @@ public final class PeersJson {
     /// The raft ids; none if the text is damaged.
     static Set<String> ids(String text) {
         try {
-            return new HashSet<>(Json.list(text, peer -> Json.text(peer, "id")));
+            return Set.copyOf(Json.list(text, peer -> Json.text(peer, "id")));
         } catch (JsonException e) {
             return Set.of();
         }

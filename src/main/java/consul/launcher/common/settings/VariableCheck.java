@@ -99,7 +99,7 @@ public record VariableCheck(Environment environment) {
         if (!usesS3) {
             unused.add(Variables.AWS_ENDPOINT_URL_S3);
         }
-        return unused;
+        return List.copyOf(unused);
     }
 
     private List<Variable<?>> unusedProxies() {

@@ -93,7 +93,7 @@ public record ListeningSockets(List<InetSocketAddress> sockets) {
                     // It was closed meanwhile.
                 }
             }
-            return files;
+            return Set.copyOf(files);
         } catch (IOException e) {
             return Set.of();
         }

@@ -2,6 +2,7 @@ package consul.launcher.operator.archive;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,6 @@ public final class StateReader {
                 entries.put(kind < KINDS.size() ? KINDS.get(kind) : UNKNOWN + "(" + kind + ")", counts[kind]);
             }
         }
-        return entries;
+        return Collections.unmodifiableMap(entries);
     }
 }

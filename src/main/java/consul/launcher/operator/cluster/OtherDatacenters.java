@@ -8,6 +8,7 @@ import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,6 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
         }
         Set<String> addresses = new HashSet<>(datacenters.keySet());
         addresses.removeIf(address -> own.get().equals(datacenters.get(address)));
-        return addresses;
+        return Collections.unmodifiableSet(addresses);
     }
 }

@@ -57,7 +57,7 @@ public record LifecycleHookExam(HookSettings hooks, LifecycleActions group) {
                 problems.add(new Problem(e.failure.message(), ""));
             }
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     private static void check(

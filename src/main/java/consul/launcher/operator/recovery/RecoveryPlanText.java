@@ -114,7 +114,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
         lines.add("To apply it yourself, run this in the Consul container on %s. It asks you to %s:"
                 .formatted(voter, question));
         lines.add("  " + plan.command());
-        return lines;
+        return List.copyOf(lines);
     }
 
     private String whoApplies() {

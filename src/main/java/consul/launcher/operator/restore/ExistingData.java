@@ -94,7 +94,7 @@ public record ExistingData(ConsulClient agent) {
                 found.add(count + " " + kind);
             }
         });
-        return found;
+        return List.copyOf(found);
     }
 
     /// An agent registers itself and its services again after a restore. The catalog is read before the members, so

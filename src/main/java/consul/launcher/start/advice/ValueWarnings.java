@@ -41,7 +41,7 @@ record ValueWarnings(Environment environment) {
         if (typo.isPresent() && !hasOwnMessage(variable)) {
             warnings.add(line(variable, typo.get()));
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /// Whether the launch plan already reports the value as invalid. Planning doesn't check variables that only the

@@ -4,6 +4,7 @@ import consul.launcher.agent.api.CatalogClient.Entry;
 import consul.launcher.agent.api.CatalogClient.LocalNode;
 import consul.launcher.agent.api.CatalogClient.SerfHealth;
 import consul.launcher.watch.catalog.Difference.Kind;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +43,7 @@ public record CatalogObservation(
         Set<String> registered = entry.get().services();
         onlyIn(services, registered).forEach(service -> found.add(new Difference(Kind.MISSING_SERVICE, service)));
         onlyIn(registered, services).forEach(service -> found.add(new Difference(Kind.LEFTOVER_SERVICE, service)));
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     /// Whether the catalog lacks the node, or a service of the agent.

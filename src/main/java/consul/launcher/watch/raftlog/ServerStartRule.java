@@ -75,7 +75,7 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
         if (MarkFile.diverged(files).exists()) {
             problems.add(divergence(files));
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     /// Explains [MarkFile#diverged], and what to do about it.
