@@ -65,7 +65,7 @@ record Difference(Kind kind, String id) {
         if (seen.entry().isPresent() && seen.serfHealth().isPresent()) {
             return new Problem(
                     "keeps failing its check serfHealth, so lookups miss its services",
-                    "open or map its gossip port (8301, TCP and UDP) at the address that it advertises; if Consul has logged a name conflict, restart this agent");
+                    "if it is too busy to answer gossip, give it more CPU or memory; otherwise open or map its gossip port (8301, TCP and UDP) at the address that it advertises; if Consul has logged a name conflict, restart this agent");
         }
         return new Problem(
                 (seen.entry().isEmpty() ? "is missing there" : "has no check serfHealth there")

@@ -81,7 +81,7 @@ final class CatalogExamTest {
         catalog.setPassing(true);
         atSecond = second -> catalog.setPassing(second % 30 < 20);
 
-        assertDoctor("exec", 1, "open or map");
+        assertDoctor("exec", 1, "give it more CPU or memory; otherwise open or map");
     }
 
     @Test
