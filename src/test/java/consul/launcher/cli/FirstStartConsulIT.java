@@ -268,7 +268,7 @@ final class FirstStartConsulIT {
 
         LocalAgent client = client(21, Map.of(), "-hcl=acl{enabled=true, default_policy=\"deny\"}");
 
-        awaitDoctor(client, "verdict: passed; not checked: writes, catalog, checks");
+        awaitDoctor(client, "verdict: passed; not checked: writes, catalog, checks, dns");
     }
 
     private LocalAgent server(int number, Map<String, String> variables, String... arguments) {

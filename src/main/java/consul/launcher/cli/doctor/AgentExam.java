@@ -6,6 +6,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.UnresolvableServices;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -126,7 +127,11 @@ record AgentExam(
             checkServices(agent, agents.getFirst());
         }
         checkCatalog(agent, arguments);
-        new ChecksExam(report).run(CriticalChecks.ask(agent), report.isUnchecked(CatalogExam.TOPIC));
+        boolean mayBeHidden = report.isUnchecked(CatalogExam.TOPIC);
+        new ChecksExam(report).run(CriticalChecks.ask(agent), mayBeHidden);
+        boolean mayRecurse =
+                agents.size() != 1 || ExplicitSettings.of(arguments).has("-recursor", "recursors");
+        new DnsExam(report).run(UnresolvableServices.ask(agent, mayRecurse), mayBeHidden);
     }
 
     private Problem whyClosed(AgentDiagnosis diagnosis) {

@@ -74,7 +74,9 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
         boolean allows = explicit.value("acl.default_policy").orElse("allow").equals("allow");
         if (allows && !explicit.has("acl.tokens.dns")) {
             report.warning(
-                    "dns", "this agent has no default token, so with the policy deny its DNS finds nothing", WAY_OUT);
+                    DnsExam.TOPIC,
+                    "this agent has no default token, so with the policy deny its DNS finds nothing",
+                    WAY_OUT);
         }
     }
 }

@@ -173,7 +173,7 @@ final class DiagnosisTest {
 
         assertEquals(0, run("doctor"), this::said);
 
-        assertTrue(said().matches("(?s).*verdict: .*not checked: .*checks\n"), this::said);
+        assertTrue(said().matches("(?s).*verdict: .*not checked: .*checks, dns\n"), this::said);
         assertFalse(said().contains("no answer"), this::said);
     }
 
