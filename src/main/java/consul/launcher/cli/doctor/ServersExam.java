@@ -57,7 +57,7 @@ record ServersExam(List<Member> servers, DoctorReport report) {
             report.problem(
                     "servers",
                     "the certificate of " + String.join(", ", expired) + " has expired, so no agent can connect",
-                    "renew it, and restart these servers together; see " + Docs.runbook("certificate"));
+                    "renew it, and reload or restart these servers together; see " + Docs.runbook("certificate"));
         }
         return !expired.isEmpty();
     }
