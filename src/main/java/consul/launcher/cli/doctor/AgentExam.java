@@ -122,15 +122,15 @@ record AgentExam(
         Supplier<ApiAnswer<Observation>> recoveryBlockers = () ->
                 new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(ec2::tagged);
         new ClusterExam(agent, recoveryBlockers, protections, report).run(role, settings);
+        ExplicitSettings explicit = ExplicitSettings.of(arguments);
         if (agents.size() == 1) {
-            checkAutopilot(agent, agents.getFirst());
-            checkServices(agent, agents.getFirst());
+            checkAutopilot(agent, explicit);
+            ExplicitSettings.dataDirectory(arguments).ifPresent(new ServicesExam(agent, explicit, report)::run);
         }
-        checkCatalog(agent, arguments);
+        checkCatalog(agent, ExpectedNode.of(explicit, dataDirectory(arguments)));
         boolean mayBeHidden = report.isUnchecked(CatalogExam.TOPIC);
         new ChecksExam(report).run(CriticalChecks.ask(agent), mayBeHidden);
-        boolean mayRecurse =
-                agents.size() != 1 || ExplicitSettings.of(arguments).has("-recursor", "recursors");
+        boolean mayRecurse = agents.size() != 1 || explicit.has("-recursor", "recursors");
         new DnsExam(report).run(UnresolvableServices.ask(agent, mayRecurse), mayBeHidden);
     }
 
@@ -154,8 +154,7 @@ record AgentExam(
                 .orElse(settings.container().dataDirectory().value());
     }
 
-    private void checkCatalog(ConsulClient agent, List<String> arguments) {
-        ExpectedNode node = ExpectedNode.of(ExplicitSettings.of(arguments), dataDirectory(arguments));
+    private void checkCatalog(ConsulClient agent, ExpectedNode node) {
         catalog.run(new CatalogProbe(agent, node, SteadyClock.start())::observe);
     }
 
@@ -213,19 +212,14 @@ record AgentExam(
         }
     }
 
-    private void checkAutopilot(ConsulClient agent, List<String> arguments) {
+    private void checkAutopilot(ConsulClient agent, ExplicitSettings explicit) {
         if (role == AgentRole.SERVER && clusterSize() > 0) {
-            new AutopilotExam(agent, report).run(clusterSize(), ExplicitSettings.of(arguments));
+            new AutopilotExam(agent, report).run(clusterSize(), explicit);
         }
     }
 
     /// 0 if it isn't known.
     private int clusterSize() {
         return settings.agent().bootstrapExpect().orElse(0);
-    }
-
-    private void checkServices(ConsulClient agent, List<String> arguments) {
-        var check = new ServicesExam(agent, ExplicitSettings.of(arguments), report);
-        ExplicitSettings.dataDirectory(arguments).ifPresent(check::run);
     }
 }
