@@ -44,8 +44,8 @@ public final class ServerMetadata {
             }
             return Optional.of("this server was last up at " + seen + " according to " + file + ", more than "
                     + most.toHours() + " h ago (server_rejoin_age_max), so Consul 1.15.3 and newer refuses to rejoin:"
-                    + " empty " + data + " only if the other servers have a leader and the data, so that it joins as a"
-                    + " new server; otherwise, as when all servers were off, delete that file instead");
+                    + " delete that file, as when all servers were off. Only if the other servers have a leader and"
+                    + " the data, empty " + data + " instead, so that it joins as a new server");
         } catch (IOException e) {
             // The file is missing before the first start. Consul reports any other failure itself.
             return Optional.empty();

@@ -24,13 +24,14 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
             + " set CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
             + " and CONSUL_CLIENT_KEY";
 
-    private static final String IF_NO_LEADER = "if 'consul members' lists no other server, this agent hasn't joined:"
-            + " check that it has the servers' gossip key (CONSUL_ENCRYPT), and check the tag and the security group"
-            + " (TCP 8300, TCP and UDP 8301). Otherwise run 'consul-launcher recovery status' on a server."
-            + " Consul's log may name the cause";
+    private static final String IF_NO_LEADER = "if 'consul-launcher status' lists no other server, this agent hasn't"
+            + " joined: check that it has the servers' gossip key (CONSUL_ENCRYPT), and check the tag and the security"
+            + " group (TCP 8300, TCP and UDP 8301). Otherwise run 'consul-launcher recovery status' on a server, and"
+            + " look for the errors of Consul's log in " + Docs.troubleshooting("no-cluster-leader");
 
-    private static final String IF_OUT_OF_REACH = "see whether 'consul members' shows the leader alive (gossip key, TCP"
-            + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
+    private static final String IF_OUT_OF_REACH =
+            "see whether 'consul-launcher status' shows the leader alive (gossip key, TCP"
+                    + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
 
     static final String ASK_AGAIN = "wait, and ask again in a minute";
 

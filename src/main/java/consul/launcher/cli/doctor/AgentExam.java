@@ -48,7 +48,7 @@ record AgentExam(
         Settings settings,
         AgentRole role,
         Optional<RunningAgents.Agent> process,
-        CertificateExpiry certificates,
+        Supplier<CertificateExpiry> certificates,
         Function<ConsulClient, AgentDiagnosis> diagnose,
         Function<ConsulClient, FormationExam> beginFormation,
         Ec2Exam ec2,
@@ -119,10 +119,12 @@ record AgentExam(
             // The remaining checks would wait for the leader, or blame the outage on this agent.
             return;
         }
+        ExplicitSettings explicit = ExplicitSettings.of(arguments);
+        boolean mayRecurse = agents.size() != 1 || explicit.has("-recursor", "recursors");
+        var unresolvable = Deadline.inBackground(() -> UnresolvableServices.ask(agent, mayRecurse));
         Supplier<ApiAnswer<Observation>> recoveryBlockers = () ->
                 new RecoveryBlockersExam(agent, answers.orElseThrow(), new Deadline(TIMEOUT)).observe(ec2::tagged);
         new ClusterExam(agent, recoveryBlockers, protections, report).run(role, settings);
-        ExplicitSettings explicit = ExplicitSettings.of(arguments);
         if (agents.size() == 1) {
             checkAutopilot(agent, explicit);
             ExplicitSettings.dataDirectory(arguments).ifPresent(new ServicesExam(agent, explicit, report)::run);
@@ -130,12 +132,11 @@ record AgentExam(
         checkCatalog(agent, ExpectedNode.of(explicit, dataDirectory(arguments)));
         boolean mayBeHidden = report.isUnchecked(CatalogExam.TOPIC);
         new ChecksExam(report).run(CriticalChecks.ask(agent), mayBeHidden);
-        boolean mayRecurse = agents.size() != 1 || explicit.has("-recursor", "recursors");
-        new DnsExam(report).run(UnresolvableServices.ask(agent, mayRecurse), mayBeHidden);
+        new DnsExam(report).run(unresolvable.join(), mayBeHidden);
     }
 
     private Problem whyClosed(AgentDiagnosis diagnosis) {
-        Optional<CertificateEnd> expired = certificates.first().filter(end -> end.hasPassed(Instant.now()));
+        Optional<CertificateEnd> expired = certificates.get().first().filter(end -> end.hasPassed(Instant.now()));
         if (expired.isPresent() && diagnosis.failsToConnect()) {
             return new Problem(
                     "it can't be asked, since " + expired.get().source() + " expired at "

@@ -3,6 +3,7 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.CriticalChecks.Check;
+import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.log.ShellWords;
 import java.util.Comparator;
@@ -60,8 +61,8 @@ record ChecksExam(DoctorReport report) {
         report.warning(
                 TOPIC,
                 hidden(check) + "check " + ScreenText.beginning(check.id()) + " is critical" + cause(check),
-                "read its output in the agent's /v1/agent/checks, and repair the service or correct the check"
-                        + ifOnLoopback(check));
+                "read its output in the agent's /v1/agent/checks" + ifOnLoopback(check) + "; see "
+                        + Docs.troubleshooting("a-service-is-missing-or-wont-go-away"));
     }
 
     private static String hidden(Check check) {

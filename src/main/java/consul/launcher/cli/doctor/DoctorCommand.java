@@ -121,7 +121,7 @@ public final class DoctorCommand {
                         settings.with(setup.agent().discovery().implied()),
                         role,
                         target.process(),
-                        target.certificates(),
+                        target::certificates,
                         new DiagnosisSurvey(context, target, role)::take,
                         this::beginFormation,
                         ec2,

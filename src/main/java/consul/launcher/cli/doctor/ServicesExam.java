@@ -49,7 +49,7 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
                 report.problem(
                         TOPIC,
                         "the cluster doesn't know the token of " + services + ", so the catalog gets no change",
-                        "register them again, as a restart of their applications does");
+                        "first make sure that their applications have a token that exists, or none for the default token; then register them again, as a restart of the applications does");
             }
         });
     }

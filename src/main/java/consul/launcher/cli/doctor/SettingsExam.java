@@ -34,7 +34,8 @@ record SettingsExam(
             }
         }
         Path config = context.settings().container().configDirectory().value();
-        report.problemsOrOk("directories", ofDirectories, planned.dataDirectory() + " and " + config);
+        report.problemsOrOk(
+                "directories", ofDirectories, "the permissions of " + planned.dataDirectory() + " and " + config);
         ConfigurationExam.Findings ofConsul = new ConfigurationExam(context).run(planned, running);
         others.addAll(ofConsul.refused());
         others.forEach(problem -> report.problem("settings", problem));

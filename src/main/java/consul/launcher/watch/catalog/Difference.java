@@ -57,7 +57,7 @@ record Difference(Kind kind, String id) {
             case MISSING_SERVICE ->
                 new Problem(
                         "lacks services there that the agent has (" + ids + ")",
-                        "with ACLs, check that the agent token exists and may write this node, and that each service's token may write that service; a restart alone doesn't help");
+                        "with ACLs, check that the agent token exists and may write this node, and that each service's token exists and may write that service; a restart alone doesn't help");
         };
     }
 
