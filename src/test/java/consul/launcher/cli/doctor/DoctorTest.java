@@ -362,7 +362,9 @@ final class DoctorTest {
     void looksAtTheDataDirectoryOfTheArguments() {
         change("CONSUL_DATA_DIR=HOME/proc/self/status");
         doctor("agent", "-data-dir=" + home.resolve("data"));
-        assertTrue(line("directories").startsWith("ok       " + home.resolve("data") + " and "), this::said);
+        assertTrue(
+                line("directories").startsWith("ok       the permissions of " + home.resolve("data") + " and "),
+                this::said);
     }
 
     @Test
