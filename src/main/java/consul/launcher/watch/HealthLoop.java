@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /// Keeps the [HealthFile] of a supervised agent up to date, and restarts a client that hangs. Runs on its own thread,
@@ -48,6 +49,7 @@ final class HealthLoop {
     private volatile HealthCheck health;
     private volatile boolean stopped;
     private boolean passed;
+    private CompletableFuture<Void> look = CompletableFuture.completedFuture(null);
     private Instant lookedAtCertificates = Instant.now();
 
     HealthLoop(WatchedAgent agent, ClientRestarts restarts, BooleanSupplier isEnding, Log log) {
@@ -130,7 +132,7 @@ final class HealthLoop {
                 failures.warn(condition.text());
             }
             warnIfLost(now);
-            warnOfExpiry();
+            lookAtCertificates();
             if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
                 restartClient(now);
             }
@@ -149,14 +151,19 @@ final class HealthLoop {
         }
     }
 
-    /// Warns when an expiry comes near, and when it passes. The start has logged what held then.
-    private void warnOfExpiry() {
+    /// On a thread of its own, since the certificates' disk may stall.
+    private void lookAtCertificates() {
         Instant before = lookedAtCertificates;
         Instant now = Instant.now();
-        if (Duration.between(before, now).abs().compareTo(CERTIFICATE_INTERVAL) < 0) {
-            return;
+        if (look.isDone() && Duration.between(before, now).abs().compareTo(CERTIFICATE_INTERVAL) >= 0) {
+            lookedAtCertificates = now;
+            look = CompletableFuture.runAsync(
+                    () -> warnOfExpiry(before, now), Thread.ofPlatform().daemon()::start);
         }
-        lookedAtCertificates = now;
+    }
+
+    /// Warns when an expiry comes near, and when it passes. The start has logged what held then.
+    private void warnOfExpiry(Instant before, Instant now) {
         agent.reporting()
                 .certificates()
                 .first()

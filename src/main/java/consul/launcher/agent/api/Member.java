@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.tls.ServedCertificate;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +65,9 @@ public record Member(String name, String address, int port, Status status, Map<S
         return tags.containsKey("use_tls");
     }
 
-    /// Connects to a server's RPC port to see that.
-    public boolean showsExpiredCertificate(Instant now) {
-        return rpcPort()
-                .filter(_ -> usesTls())
-                .flatMap(rpc -> ServedCertificate.at(address, rpc).expiry())
-                .filter(now::isAfter)
-                .isPresent();
+    /// Connects to a server's RPC port to get it. Empty for a member without TLS.
+    public Optional<ServedCertificate> servedCertificate() {
+        return rpcPort().filter(_ -> usesTls()).map(rpc -> ServedCertificate.at(address, rpc));
     }
 
     /// A server's `-bootstrap-expect`; 0 for a server that can only join a cluster. Consul turns the value 1 into the

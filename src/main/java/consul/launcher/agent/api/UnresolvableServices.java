@@ -25,14 +25,12 @@ public record UnresolvableServices(List<String> byName, List<String> byAddress, 
 
     private static final String ANY_HOST_NAME = "^[A-Za-z0-9_.-]*$";
 
-    /// The agent adds the tagged address for each IP address. Nobody looks a sidecar proxy up by its name.
-    private static final String FILTER = """
-            Kind != "connect-proxy" and (Service not matches "%s" or (Address not matches "%s" \
-            and "lan_ipv4" not in TaggedAddresses and "lan_ipv6" not in TaggedAddresses))""";
-
     /// @param mayRecurse whether the agent may have a recursor. That of Docker knows a container's bare host name
     public static ApiAnswer<UnresolvableServices> ask(ConsulClient agent, boolean mayRecurse) {
-        String filter = FILTER.formatted(LABEL, mayRecurse ? ANY_HOST_NAME : FULL_HOST_NAME);
+        // The agent adds the tagged address for each IP address. Nobody looks a sidecar proxy up by its name.
+        String filter = """
+                Kind != "connect-proxy" and (Service not matches "%s" or (Address not matches "%s" \
+                and "lan_ipv4" not in TaggedAddresses and "lan_ipv6" not in TaggedAddresses))""".formatted(LABEL, mayRecurse ? ANY_HOST_NAME : FULL_HOST_NAME);
         ApiRequest request = get("/v1/agent/services?filter=" + encode(filter)).needing(AclRule.SERVICE_READ);
         return agent.transport().send(request, UnresolvableServices::of);
     }

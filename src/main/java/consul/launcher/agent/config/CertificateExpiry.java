@@ -10,6 +10,7 @@ import consul.launcher.host.container.GeneratedFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,60 +20,110 @@ import java.util.stream.Stream;
 /// When an agent's certificates and authorities expire, however they are configured. Each call reads their files again.
 public record CertificateExpiry(Environment environment, ExplicitSettings configuration) {
 
-    /// The one that expires first.
-    public Optional<CertificateEnd> first() {
-        return earliest(Stream.of(
-                CertificateEnd.ofChain(in(Variables.CONSUL_TLS_CERT), "CONSUL_TLS_CERT"),
-                CertificateEnd.ofAuthorities(in(Variables.CONSUL_TLS_CA), "CONSUL_TLS_CA"),
-                firstInOwnFiles()));
+    /// A larger directory is a system's store, which would fill the heap.
+    private static final int MOST_FILES = 100;
+
+    /// @param name of the variable or the file, for a message
+    private record Source(String name, List<X509Certificate> certificates) {
+        static final Source NONE = new Source("", List.of());
     }
 
-    /// As above, among the files that Consul's configuration and the variables of Consul's CLI name.
-    public Optional<CertificateEnd> firstInOwnFiles() {
-        Stream<Optional<CertificateEnd>> chains = files(Variables.CONSUL_CLIENT_CERT, "cert_file")
-                .map(file -> CertificateEnd.ofChain(in(file), "the certificate in " + file));
-        Stream<Optional<CertificateEnd>> authorities = files(Variables.CONSUL_CACERT, "ca_file", "ca_path")
-                .map(file -> CertificateEnd.ofAuthorities(in(file), "the authority in " + file));
-        return earliest(Stream.concat(chains, authorities));
+    /// The one that expires first, among those of the open listeners and those by which the launcher asks the agent.
+    public Optional<CertificateEnd> first() {
+        List<CertificateEnd> ends = new ArrayList<>(ofListener("internal_rpc"));
+        if (configuration.port("https", 0) > 0) {
+            ends.addAll(ofListener("https"));
+        }
+        if (configuration.port("grpc", 0) > 0 || configuration.port("grpc_tls", 0) > 0) {
+            ends.addAll(ofListener("grpc"));
+        }
+        ends.addAll(
+                ends(ofCli(Variables.CONSUL_CLIENT_CERT, "certificate"), ofCli(Variables.CONSUL_CACERT, "authority")));
+        return ends.stream().min(Comparator.comparing(CertificateEnd::time));
+    }
+
+    /// Whether an expiry keeps this agent from connecting to the servers.
+    ///
+    /// @param served the chain that a server shows; empty if it isn't known
+    public boolean preventsRpc(List<X509Certificate> served, Instant now) {
+        List<CertificateEnd> ofServer =
+                ends(new Source("", served), served.isEmpty() ? Source.NONE : authorities("internal_rpc"));
+        return Stream.concat(ofListener("internal_rpc").stream(), ofServer.stream())
+                .anyMatch(end -> end.hasPassed(now));
     }
 
     /// The name of a variable that is set, but gives no certificate.
     public Optional<String> unreadableVariable() {
         return Stream.of(Variables.CONSUL_TLS_CERT, Variables.CONSUL_TLS_CA)
                 .filter(environment::hasEitherForm)
-                .filter(variable -> in(variable).isEmpty())
-                .map(variable -> environment.formOf(variable).name())
+                .map(this::ofVariable)
+                .filter(source -> source.certificates().isEmpty())
+                .map(Source::name)
                 .findFirst();
     }
 
-    private static Optional<CertificateEnd> earliest(Stream<Optional<CertificateEnd>> ends) {
-        return ends.flatMap(Optional::stream).min(Comparator.comparing(CertificateEnd::time));
+    private List<CertificateEnd> ofListener(String listener) {
+        Source chain = file(listener, "cert_file")
+                .map(file -> ofFile(file, "certificate"))
+                .orElseGet(() -> ofVariable(Variables.CONSUL_TLS_CERT));
+        return ends(chain, authorities(listener));
     }
 
-    private Stream<String> files(Variable<Path> variable, String... keys) {
-        Stream<String> ofLauncher = environment.value(variable).map(Path::toString).stream();
-        return Stream.concat(configuration.tlsFiles(keys).stream(), ofLauncher)
-                .filter(file -> !GeneratedFiles.includes(file));
+    private Source authorities(String listener) {
+        return file(listener, "ca_file")
+                .or(() -> file(listener, "ca_path"))
+                .map(file -> ofFile(file, "authority"))
+                .orElseGet(() -> ofVariable(Variables.CONSUL_TLS_CA));
     }
 
-    private List<X509Certificate> in(Variable<String> variable) {
+    /// Empty if the user's configuration names none.
+    private Optional<String> file(String listener, String key) {
+        return configuration
+                .value("tls." + listener + "." + key, "tls.defaults." + key, key)
+                .filter(file -> !file.isEmpty() && !GeneratedFiles.includes(file));
+    }
+
+    private static List<CertificateEnd> ends(Source chain, Source bundle) {
+        return Stream.of(
+                        CertificateEnd.ofChain(chain.certificates(), chain.name()),
+                        CertificateEnd.ofAuthority(chain.certificates(), bundle.certificates(), bundle.name()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Source ofCli(Variable<Path> variable, String kind) {
+        return environment
+                .value(variable)
+                .map(file -> ofFile(file.toString(), kind))
+                .orElse(Source.NONE);
+    }
+
+    private Source ofVariable(Variable<String> variable) {
+        String name = environment.formOf(variable).name();
         try {
-            return Pem.certificates(environment.readEitherForm(variable).value().orElse(""), variable.name());
+            return new Source(
+                    name,
+                    Pem.certificates(
+                            environment.readEitherForm(variable).value().orElse(""), name));
         } catch (TlsException e) {
-            return List.of();
+            return new Source(name, List.of());
         }
     }
 
     /// @param name of a file or a directory
-    private static List<X509Certificate> in(String name) {
-        List<X509Certificate> all = new ArrayList<>();
+    private static Source ofFile(String name, String kind) {
         try {
-            for (Path file : Pem.filesIn(Path.of(name))) {
+            List<Path> files = Pem.filesIn(Path.of(name));
+            if (files.size() > MOST_FILES) {
+                return Source.NONE;
+            }
+            List<X509Certificate> all = new ArrayList<>();
+            for (Path file : files) {
                 all.addAll(Pem.certificates(file));
             }
-            return all;
+            return new Source("the " + kind + " in " + name, all);
         } catch (TlsException | InvalidPathException e) {
-            return List.of();
+            return Source.NONE;
         }
     }
 }

@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The Consul settings that the user has made explicitly. In Consul's order of precedence they are: `-hcl` arguments,
 /// other arguments, the flags in `CONSUL_CLIENT` and `CONSUL_BIND`, and configuration files.
@@ -286,15 +285,6 @@ public final class ExplicitSettings {
     public boolean isEmptiedOnlyEarly(String key) {
         return emptied(key).isEmpty()
                 && KeyNames.emptying(key).stream().anyMatch(ofFiles().emptiedEarly()::contains);
-    }
-
-    /// The values of keys such as `ca_file`: at the top level, or since Consul 1.12 in any section below `tls`.
-    public List<String> tlsFiles(String... keys) {
-        return Stream.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.")
-                .flatMap(section -> Stream.of(keys).flatMap(key -> value(section + key).stream()))
-                .filter(file -> !file.isEmpty())
-                .distinct()
-                .toList();
     }
 
     /// How many keys of node metadata are set.

@@ -22,7 +22,7 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
 
     private static final String IF_CLOSED = "look at its log, and start it if it doesn't run. If it listens elsewhere,"
             + " set CONSUL_HTTP_ADDR. For HTTPS, set CONSUL_CACERT. If it asks for a certificate, set CONSUL_CLIENT_CERT"
-            + " and CONSUL_CLIENT_KEY";
+            + " and CONSUL_CLIENT_KEY. If its certificate's file was renewed, send it HUP";
 
     private static final String IF_NO_LEADER = "if 'consul-launcher status' lists no other server, this agent hasn't"
             + " joined: check that it has the servers' gossip key (CONSUL_ENCRYPT), and check the tag and the security"

@@ -3,6 +3,7 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.tls.ServedCertificate;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationRule;
 import java.time.Instant;
@@ -49,7 +50,10 @@ record ServersExam(List<Member> servers, DoctorReport report) {
     /// @return whether any certificate has expired
     boolean checkCertificates(Instant now) {
         List<String> expired = aliveServers().stream()
-                .filter(server -> server.showsExpiredCertificate(now))
+                .filter(server -> server.servedCertificate()
+                        .flatMap(ServedCertificate::expiry)
+                        .filter(now::isAfter)
+                        .isPresent())
                 .map(Member::name)
                 .sorted()
                 .toList();

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 
 /// When a certificate expires.
 ///
@@ -22,9 +23,18 @@ public record CertificateEnd(Instant time, String source) {
         return ends(chain).min(Comparator.naturalOrder()).map(time -> new CertificateEnd(time, source));
     }
 
-    /// A rotation leaves old authorities in a bundle, so the one that expires last counts.
-    public static Optional<CertificateEnd> ofAuthorities(List<X509Certificate> bundle, String source) {
-        return ends(bundle).max(Comparator.naturalOrder()).map(time -> new CertificateEnd(time, source));
+    /// During a rotation a bundle has several authorities. Of those that have issued the chain, or else of all, the one
+    /// that expires last counts.
+    public static Optional<CertificateEnd> ofAuthority(
+            List<X509Certificate> chain, List<X509Certificate> bundle, String source) {
+        List<X500Principal> issuers =
+                chain.stream().map(X509Certificate::getIssuerX500Principal).toList();
+        List<X509Certificate> issuing = bundle.stream()
+                .filter(each -> issuers.contains(each.getSubjectX500Principal()))
+                .toList();
+        return ends(issuing.isEmpty() ? bundle : issuing)
+                .max(Comparator.naturalOrder())
+                .map(time -> new CertificateEnd(time, source));
     }
 
     private static Stream<Instant> ends(List<X509Certificate> certificates) {

@@ -10,6 +10,7 @@ import consul.launcher.common.settings.ContainerSettings.Mode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.text.Names;
+import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.ProcessCredentials;
@@ -19,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Warnings and notes about an agent that will be started. None of them stops the launch.
 ///
@@ -37,6 +40,10 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     private static final List<String> SERVER_DATA =
             List.of("raft", "raft/peers.json", "raft/raft.db", "raft/wal", "raft/snapshots", "serf/remote.keyring");
 
+    /// The sections in which Consul's configuration names TLS files: the top level, or since Consul 1.12 below `tls`.
+    private static final List<String> TLS_SECTIONS =
+            List.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.");
+
     /// All checks of an agent that will start, for `agent …` and `consul agent …` alike.
     ///
     /// @param settings including those that Consul's configuration implies
@@ -46,9 +53,11 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         warnOfUser(settings, context.credentials());
         warnOfUnreadableTlsFiles();
         new CertificateExpiry(settings.environment(), agent.explicit())
-                .firstInOwnFiles()
+                .first()
                 .flatMap(end -> end.problem(context.clock().instant()))
-                .ifPresent(problem -> diagnostics.warn(problem.line()));
+                .map(Problem::line)
+                .filter(line -> !diagnostics.warnings().contains(line))
+                .ifPresent(diagnostics::warn);
         noteFiles();
         settings.agent()
                 .value(Variables.CONSUL_DISK_STALL_TIMEOUT)
@@ -105,7 +114,13 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     }
 
     private void warnOfUnreadableTlsFiles() {
-        for (String file : agent.explicit().tlsFiles("ca_file", "cert_file", "key_file")) {
+        Set<String> files = new LinkedHashSet<>();
+        for (String section : TLS_SECTIONS) {
+            for (String key : List.of("ca_file", "cert_file", "key_file")) {
+                agent.explicit().value(section + key).ifPresent(files::add);
+            }
+        }
+        for (String file : files) {
             // Unlike Path.of, File takes any text.
             if (new File(file).isFile()) {
                 Optional<String> refusal = refusalToRead(Path.of(file));

@@ -59,10 +59,14 @@ public record ConditionProbe(
     /// False once the agent's own files are renewed, since a restart then helps.
     private boolean hasExpiredCertificate() {
         Instant now = Instant.now();
-        List<Member> servers = agent.servers().toOptional().orElse(List.of());
-        return certificates.first().filter(end -> end.hasPassed(now)).isPresent()
-                || (role == AgentRole.CLIENT
-                        && servers.stream().anyMatch(server -> runs(server) && server.showsExpiredCertificate(now)));
+        if (certificates.preventsRpc(List.of(), now)) {
+            return true;
+        }
+        return role == AgentRole.CLIENT
+                && agent.servers().toOptional().orElse(List.of()).stream()
+                        .filter(ConditionProbe::runs)
+                        .flatMap(server -> server.servedCertificate().stream())
+                        .anyMatch(served -> certificates.preventsRpc(served.chain(), now));
     }
 
     private AgentCondition findUnlessStuck(AgentObservation seen, boolean admitted) {

@@ -1,0 +1,71 @@
+package consul.launcher.agent.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.common.tls.CertificateEnd;
+import consul.launcher.common.variable.Environment;
+import consul.launcher.testkit.ServerCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import okhttp3.tls.HeldCertificate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CertificateExpiryTest {
+
+    private static final Instant IN_TWO_YEARS = Instant.EPOCH.plus(Duration.ofDays(730));
+
+    /// Its authority expires first, a year after the epoch.
+    private final ServerCertificate made = ServerCertificate.of("server.dc1.consul", Duration.ofDays(1000));
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void ignoresTheCertificateOfAListenerThatIsOff() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("grpc.pem"), made.authority().certificatePem());
+        String hcl = "tls { grpc { cert_file = \"" + file + "\" } }";
+
+        assertEquals(Optional.empty(), of(hcl).first());
+        assertTrue(of(hcl + " ports { grpc_tls = 8503 }").first().isPresent());
+        assertFalse(of(hcl + " ports { grpc_tls = 8503 }").preventsRpc(List.of(), IN_TWO_YEARS));
+    }
+
+    @Test
+    void countsTheIssuingAuthorityAndNotALaterOneInItsBundle() throws IOException {
+        HeldCertificate later =
+                new HeldCertificate.Builder().certificateAuthority(0).build();
+        Path bundle = Files.writeString(
+                directory.resolve("ca.pem"), made.authority().certificatePem() + later.certificatePem());
+        Path own = Files.writeString(directory.resolve("own.pem"), made.own().certificatePem());
+        String trust = "ca_file = \"" + bundle + "\"";
+
+        assertEquals(
+                Optional.of("the authority in " + bundle),
+                of(trust + " cert_file = \"" + own + "\"").first().map(CertificateEnd::source));
+        assertFalse(of(trust).preventsRpc(List.of(), IN_TWO_YEARS));
+        assertTrue(of(trust).preventsRpc(List.of(made.own().certificate()), IN_TWO_YEARS));
+    }
+
+    @Test
+    void doesNotReadASystemsStore() throws IOException {
+        for (int i = 0; i < 101; i++) {
+            Files.writeString(directory.resolve(i + ".pem"), made.authority().certificatePem());
+        }
+
+        assertEquals(Optional.empty(), of("ca_path = \"" + directory + "\"").first());
+    }
+
+    private static CertificateExpiry of(String hcl) {
+        return new CertificateExpiry(new Environment(Map.of()), ExplicitSettings.of(List.of("-hcl", hcl)));
+    }
+}
