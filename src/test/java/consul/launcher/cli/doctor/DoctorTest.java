@@ -642,7 +642,7 @@ final class DoctorTest {
     @Test
     void tellsThatTheAgentKnowsNoLeader() {
         answer("\"\"");
-        assertProblem("leader", "the agent knows no leader", "consul members");
+        assertProblem("leader", "the agent knows no leader", "consul-launcher status");
     }
 
     @Test
@@ -658,7 +658,7 @@ final class DoctorTest {
         variables.put("CONSUL_SERVER", "true");
         variables.put("BOOTSTRAP_EXPECT", "3");
         Files.writeString(home.resolve("data/server_metadata.json"), "{\"last_seen_unix\":1700000000}");
-        assertProblem("data", "so Consul 1.15.3 and newer refuses to rejoin: empty " + home.resolve("data"), "");
+        assertProblem("data", "refuses to rejoin: delete that file", "empty " + home.resolve("data"));
     }
 
     @Test
