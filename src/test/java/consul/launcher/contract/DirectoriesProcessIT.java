@@ -350,7 +350,8 @@ final class DirectoriesProcessIT extends WithScenario {
         Outcome outcome = scenario.with("CONSUL_LOCAL_CONFIG", localConfig).runs(command.formatted(scenario.data()));
 
         long told = outcome.lines("WARN").stream()
-                .filter(line -> line.contains("refuses to rejoin: empty " + scenario.data()))
+                .filter(line -> line.contains("refuses to rejoin: delete that file"))
+                .filter(line -> line.contains("empty " + scenario.data()))
                 .count();
         assertEquals(warnings, told, outcome::toString);
     }
