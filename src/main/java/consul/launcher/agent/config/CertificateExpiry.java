@@ -1,5 +1,7 @@
 package consul.launcher.agent.config;
 
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.CertificateEnd;
 import consul.launcher.common.tls.Pem;
@@ -20,8 +22,8 @@ import java.util.stream.Stream;
 /// When an agent's certificates and authorities expire, however they are configured. Each call reads their files again.
 public record CertificateExpiry(Environment environment, ExplicitSettings configuration) {
 
-    /// A larger directory is a system's store, which would fill the heap.
-    private static final int MOST_FILES = 100;
+    /// More is a system's store, which could fill the heap.
+    private static final long MOST_BYTES = 512 << 10;
 
     /// @param name of the variable or the file, for a message
     private record Source(String name, List<X509Certificate> certificates) {
@@ -34,11 +36,14 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
         if (configuration.port("https", 0) > 0) {
             ends.addAll(ofListener("https"));
         }
-        if (configuration.port("grpc", 0) > 0 || configuration.port("grpc_tls", 0) > 0) {
+        int grpcTls = configuration.port("grpc_tls", configuration.isOn("-server", "server") ? 8503 : 0);
+        if (configuration.port("grpc", 0) > 0 || grpcTls > 0) {
             ends.addAll(ofListener("grpc"));
         }
-        ends.addAll(
-                ends(ofCli(Variables.CONSUL_CLIENT_CERT, "certificate"), ofCli(Variables.CONSUL_CACERT, "authority")));
+        if (asksByHttps()) {
+            ends.addAll(ends(
+                    ofCli(Variables.CONSUL_CLIENT_CERT, "certificate"), ofCli(Variables.CONSUL_CACERT, "authority")));
+        }
         return ends.stream().min(Comparator.comparing(CertificateEnd::time));
     }
 
@@ -46,6 +51,9 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
     ///
     /// @param served the chain that a server shows; empty if it isn't known
     public boolean preventsRpc(List<X509Certificate> served, Instant now) {
+        if (!sendsRpcByTls()) {
+            return false;
+        }
         List<CertificateEnd> ofServer =
                 ends(new Source("", served), served.isEmpty() ? Source.NONE : authorities("internal_rpc"));
         return Stream.concat(ofListener("internal_rpc").stream(), ofServer.stream())
@@ -60,6 +68,19 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
                 .filter(source -> source.certificates().isEmpty())
                 .map(Source::name)
                 .findFirst();
+    }
+
+    private boolean asksByHttps() {
+        var api = ConsulApiSettings.from(environment);
+        boolean isNamed = api.address().orElse(null) instanceof Address.Tcp tcp && tcp.https();
+        return isNamed || api.requiresTls() || configuration.port("http", ConsulApiSettings.PORT) <= 0;
+    }
+
+    private boolean sendsRpcByTls() {
+        return environment.hasEitherForm(Variables.CONSUL_TLS_CA)
+                || Stream.of("verify_outgoing", "verify_server_hostname", "auto_encrypt.tls")
+                        .flatMap(key -> configuration.findUnderAnyName(key).stream())
+                        .anyMatch(ExplicitSettings.Setting::isTrue);
     }
 
     private List<CertificateEnd> ofListener(String listener) {
@@ -78,8 +99,9 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
 
     /// Empty if the user's configuration names none.
     private Optional<String> file(String listener, String key) {
-        return configuration
-                .value("tls." + listener + "." + key, "tls.defaults." + key, key)
+        return Stream.of("tls." + listener + ".", "tls.defaults.", "")
+                .flatMap(section -> configuration.value(section + key).stream())
+                .findFirst()
                 .filter(file -> !file.isEmpty() && !GeneratedFiles.includes(file));
     }
 
@@ -114,7 +136,7 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
     private static Source ofFile(String name, String kind) {
         try {
             List<Path> files = Pem.filesIn(Path.of(name));
-            if (files.size() > MOST_FILES) {
+            if (files.stream().mapToLong(file -> file.toFile().length()).sum() > MOST_BYTES) {
                 return Source.NONE;
             }
             List<X509Certificate> all = new ArrayList<>();

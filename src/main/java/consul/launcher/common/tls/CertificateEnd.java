@@ -2,6 +2,7 @@ package consul.launcher.common.tls;
 
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.variable.Problem;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.security.auth.x500.X500Principal;
 
 /// When a certificate expires.
 ///
@@ -27,14 +27,22 @@ public record CertificateEnd(Instant time, String source) {
     /// that expires last counts.
     public static Optional<CertificateEnd> ofAuthority(
             List<X509Certificate> chain, List<X509Certificate> bundle, String source) {
-        List<X500Principal> issuers =
-                chain.stream().map(X509Certificate::getIssuerX500Principal).toList();
         List<X509Certificate> issuing = bundle.stream()
-                .filter(each -> issuers.contains(each.getSubjectX500Principal()))
+                .filter(each -> chain.stream().anyMatch(link -> hasSigned(each, link)))
                 .toList();
         return ends(issuing.isEmpty() ? bundle : issuing)
                 .max(Comparator.naturalOrder())
                 .map(time -> new CertificateEnd(time, source));
+    }
+
+    /// A renewed authority may have the name of the old one, so only the signature tells them apart.
+    private static boolean hasSigned(X509Certificate authority, X509Certificate link) {
+        try {
+            link.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     private static Stream<Instant> ends(List<X509Certificate> certificates) {

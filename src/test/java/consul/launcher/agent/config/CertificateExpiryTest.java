@@ -37,17 +37,44 @@ final class CertificateExpiryTest {
 
         assertEquals(Optional.empty(), of(hcl).first());
         assertTrue(of(hcl + " ports { grpc_tls = 8503 }").first().isPresent());
-        assertFalse(of(hcl + " ports { grpc_tls = 8503 }").preventsRpc(List.of(), IN_TWO_YEARS));
+        assertTrue(of(hcl + " server = true").first().isPresent());
+        assertFalse(
+                of(hcl + " verify_outgoing = true ports { grpc_tls = 8503 }").preventsRpc(List.of(), IN_TWO_YEARS));
+    }
+
+    @Test
+    void blamesNoCertificateForPlainRpc() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("https.pem"), made.authority().certificatePem());
+
+        assertFalse(of("cert_file = \"" + file + "\"").preventsRpc(List.of(), IN_TWO_YEARS));
+    }
+
+    @Test
+    void countsTheLaunchersOwnCertificateOnlyForHttps() throws IOException {
+        Path file = Files.writeString(directory.resolve("cli.pem"), made.own().certificatePem());
+        for (String scheme : List.of("http", "https")) {
+            var variables = Map.of("CONSUL_CLIENT_CERT", file.toString(), "CONSUL_HTTP_ADDR", scheme + "://a:1");
+            var expiry = new CertificateExpiry(new Environment(variables), ExplicitSettings.of(List.of()));
+
+            assertEquals(scheme.equals("https"), expiry.first().isPresent());
+        }
     }
 
     @Test
     void countsTheIssuingAuthorityAndNotALaterOneInItsBundle() throws IOException {
-        HeldCertificate later =
-                new HeldCertificate.Builder().certificateAuthority(0).build();
+        HeldCertificate later = new HeldCertificate.Builder()
+                .commonName(made.authority()
+                        .certificate()
+                        .getSubjectX500Principal()
+                        .getName()
+                        .substring(3))
+                .certificateAuthority(0)
+                .build();
         Path bundle = Files.writeString(
                 directory.resolve("ca.pem"), made.authority().certificatePem() + later.certificatePem());
         Path own = Files.writeString(directory.resolve("own.pem"), made.own().certificatePem());
-        String trust = "ca_file = \"" + bundle + "\"";
+        String trust = "verify_outgoing = true ca_file = \"" + bundle + "\"";
 
         assertEquals(
                 Optional.of("the authority in " + bundle),
@@ -58,9 +85,8 @@ final class CertificateExpiryTest {
 
     @Test
     void doesNotReadASystemsStore() throws IOException {
-        for (int i = 0; i < 101; i++) {
-            Files.writeString(directory.resolve(i + ".pem"), made.authority().certificatePem());
-        }
+        Files.writeString(
+                directory.resolve("all.pem"), made.authority().certificatePem().repeat(2_000));
 
         assertEquals(Optional.empty(), of("ca_path = \"" + directory + "\"").first());
     }
