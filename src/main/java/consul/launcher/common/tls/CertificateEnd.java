@@ -35,11 +35,11 @@ public record CertificateEnd(Instant time, String source) {
                 .map(time -> new CertificateEnd(time, source));
     }
 
-    /// A renewed authority may have the name of the old one, so only the signature tells them apart.
+    /// A renewed authority may have the name or the key of the old one, so both are compared.
     private static boolean hasSigned(X509Certificate authority, X509Certificate link) {
         try {
             link.verify(authority.getPublicKey());
-            return true;
+            return link.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
         } catch (GeneralSecurityException e) {
             return false;
         }

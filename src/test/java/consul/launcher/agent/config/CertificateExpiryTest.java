@@ -84,6 +84,20 @@ final class CertificateExpiryTest {
     }
 
     @Test
+    void takesNoAuthorityWithTheSameKeyAndAnotherNameForTheIssuer() {
+        HeldCertificate renamed = new HeldCertificate.Builder()
+                .keyPair(made.authority().keyPair())
+                .certificateAuthority(0)
+                .build();
+        var bundle = List.of(made.authority().certificate(), renamed.certificate());
+
+        Optional<CertificateEnd> end =
+                CertificateEnd.ofAuthority(List.of(made.own().certificate()), bundle, "a file");
+
+        assertTrue(end.orElseThrow().hasPassed(IN_TWO_YEARS));
+    }
+
+    @Test
     void doesNotReadASystemsStore() throws IOException {
         Files.writeString(
                 directory.resolve("all.pem"), made.authority().certificatePem().repeat(2_000));
