@@ -26,6 +26,8 @@ final class RestoredCertificateConsulIT extends WithSnapshots {
     void aClientThatStartedBesideTheEmptyClusterGetsACertificateOfTheRestoredOne() {
         prepare("\"ports\": {\"https\": 8501}, ");
         variables.putAll(ClusterSecrets.all(cluster));
+        // Otherwise the new cluster may restore itself before the client has its certificate.
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = formWithSnapshot();
         lose(lost, "terminate");
