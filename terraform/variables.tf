@@ -177,7 +177,7 @@ variable "client_minimum_healthy_percent" {
 }
 
 variable "standby_client" {
-  description = "Whether each instance gets [a second client](#a-standby-client), which takes over when the first stops. It doubles the clients' reservation. Needs an image of 0.4.0 or newer."
+  description = "Whether each instance gets [a second client](#a-standby-client), which takes over when the first stops. It doubles the clients' reservation."
   type        = bool
   default     = false
   nullable    = false
@@ -388,7 +388,7 @@ variable "permissions_boundary_arn" {
 }
 
 variable "alarms" {
-  description = "Turns [the alarms](../docs/alarms.md) on, which notify this SNS topic. Needs an image of 0.3.0 or newer."
+  description = "Turns [the alarms](../docs/alarms.md) on, which notify this SNS topic."
   type        = object({ topic_arn = string })
   default     = null
 }

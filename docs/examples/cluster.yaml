@@ -43,7 +43,7 @@ Parameters:
     Type: String
     AllowedValues: ["off", "on"]
     Default: "off"
-    Description: A second client on each instance, which takes over when the first stops. Needs an image of 0.4.0 or newer
+    Description: A second client on each instance, which takes over when the first stops
   CircuitBreaker:
     Type: String
     AllowedValues: ["on", "off"]
@@ -91,7 +91,7 @@ Parameters:
     Type: String
     Default: ""
     AllowedPattern: "(arn:[^:]+:sns:[^:]+:[0-9]{12}:[^:]+)?"
-    Description: The ARN of an SNS topic, which turns the alarms of docs/alarms.md on. Needs an image of 0.3.0 or newer
+    Description: The ARN of an SNS topic, which turns the alarms of docs/alarms.md on
 
 Rules:
   TlsHasItsSecrets:
@@ -471,9 +471,8 @@ Resources:
             - {Name: nofile, SoftLimit: 65536, HardLimit: 65536}
           StopTimeout: 120
           RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
-          # An image before 0.3.0 lacks `health`, and exits with 64.
           HealthCheck:
-            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
+            Command: [CMD, consul-launcher, health]
             Interval: 30
             Timeout: 25
             Retries: 10
@@ -543,7 +542,7 @@ Resources:
           StopTimeout: 60
           RestartPolicy: {Enabled: true, RestartAttemptPeriod: 60}
           HealthCheck:
-            Command: [CMD-SHELL, "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }"]
+            Command: [CMD, consul-launcher, health]
             Interval: 30
             Timeout: 25
             Retries: 10

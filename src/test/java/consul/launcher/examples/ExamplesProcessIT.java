@@ -250,10 +250,10 @@ final class ExamplesProcessIT {
         }
         assertEquals(List.of(), entryPoint, "another entry point than the image's");
         assertTrue(planned(container).contains("  -retry-join "));
-        String check = environment.containsKey("CONSUL_STANDBY")
-                ? "consul-launcher ready || consul-launcher health"
-                : "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }";
-        assertEquals(List.of("CMD-SHELL", check), words(container.get("healthCheck")));
+        List<String> check = environment.containsKey("CONSUL_STANDBY")
+                ? List.of("CMD-SHELL", "consul-launcher ready || consul-launcher health")
+                : List.of("CMD", "consul-launcher", "health");
+        assertEquals(check, words(container.get("healthCheck")));
     }
 
     /// What `plan` prints for a container, after it has succeeded.

@@ -85,8 +85,8 @@ final class SecureTemplateProcessIT {
         String asClient = standby.replace("client-standby", "client")
                 .replace("{\"Name\":\"CONSUL_STANDBY\",\"Value\":\"true\"},", "")
                 .replace(
-                        "consul-launcher ready || consul-launcher health",
-                        "consul-launcher health || { [ $? = 64 ] && consul-launcher ready; }");
+                        "\"CMD-SHELL\",\"consul-launcher ready || consul-launcher health\"",
+                        "\"CMD\",\"consul-launcher\",\"health\"");
 
         assertEquals(stack.at("/ClientTask/Properties").toString(), asClient);
     }

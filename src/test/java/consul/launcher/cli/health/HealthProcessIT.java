@@ -3,8 +3,6 @@ package consul.launcher.cli.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.common.time.Timed;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.testkit.Command;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,21 +93,6 @@ final class HealthProcessIT {
         keep(answer, SELF, age);
 
         assertStartsJvm();
-    }
-
-    /// Release 0.2.0 exits with 64 for a command that it lacks.
-    @ParameterizedTest
-    @CsvSource({"64, 0, 0", "64, 1, 1", "1, 0, 1", "0, 1, 0"})
-    void isReplacedByReadyInTheTemplatesOnlyWhereTheImageLacksIt(int health, int ready, int expected)
-            throws IOException {
-        String stub = "#!/bin/sh\ncase $1 in health) exit %d ;; ready) exit %d ;; esac\n".formatted(health, ready);
-        Path program = Files.writeString(data.resolve("consul-launcher"), stub);
-        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-        JsonNode task = new ObjectMapper().readTree(Files.readString(Path.of("docs/examples/server-task.json")));
-        String check =
-                task.requiredAt("/containerDefinitions/0/healthCheck/command/1").asText();
-
-        assertEquals(expected, Command.of("sh", "-c", check).before(data).run().exitCode());
     }
 
     private void keep(String answer, ProcessIdentity owner, int age) throws IOException {
