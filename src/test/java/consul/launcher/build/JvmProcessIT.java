@@ -40,26 +40,6 @@ final class JvmProcessIT {
                 version::toString);
     }
 
-    /// A custom image may have an edited copy of an earlier release's file.
-    @Test
-    void takesTheCacheWithAnOptionsFileThatGivesNoNativeAccess() throws IOException {
-        Path copy = copyOfTheLauncher();
-        Path options = copy.resolve("jvm.options");
-        Files.writeString(options, Files.readString(options).replace("--enable-native-access=ALL-UNNAMED", ""));
-
-        version(copy, "-XX:AOTMode=on").exits(0);
-    }
-
-    @Test
-    void namesTheCommandToUseInsteadOfTheJar() {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-
-        Running.Finished refused = Command.of(java, "-jar", Command.LAUNCHER.resolve("consul-launcher.jar"))
-                .run();
-
-        assertTrue(refused.exits(64).stderr().contains("target/launcher/consul-launcher"), refused::toString);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"run agent -dev", "run version", "status"})
     void saysHowToGetJavaWhereThereIsNone(String command) throws IOException {

@@ -113,11 +113,4 @@ public record SnapshotCommand(LauncherContext context) {
         ManualRestore.Content content = asIs ? ManualRestore.Content.AS_STORED : ManualRestore.Content.PREPARED;
         new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation, content);
     }
-
-    /// One round of the schedule, as the leader's operator does it.
-    @Command(name = "scheduled", hidden = true)
-    int scheduled() throws IOException {
-        SnapshotAccess access = SnapshotAccess.open(context);
-        return new ScheduledSnapshots(context, access.agent()).run();
-    }
 }

@@ -122,11 +122,6 @@ public final class SnapshotTask implements Task {
         return RestoreState.read(agent) == RestoreState.WAITING;
     }
 
-    /// Runs one round without a launcher, and returns whether its outcome could be saved.
-    public boolean runOnce() {
-        return save(runRound(Occasion.SCHEDULE).report());
-    }
-
     /// Each attempt costs the leader a snapshot, so the pauses grow beyond those of a [Next.Retry].
     private Next afterFailedSave(Step step) {
         int failures = step.recall(FAILED_SAVES, Integer.class).orElse(0);
@@ -162,13 +157,11 @@ public final class SnapshotTask implements Task {
         return SnapshotReport.failed(trouble);
     }
 
-    private boolean save(SnapshotReport report) {
+    private void save(SnapshotReport report) {
         try {
             report.write(files);
-            return true;
         } catch (IOException e) {
             log.error("the outcome of a snapshot can't be saved: " + e.getMessage());
-            return false;
         }
     }
 }

@@ -24,8 +24,8 @@ public record ClusterMarker(String id, Instant at, Set<String> servers) {
     public static final String OWNER = "cluster";
 
     /// The files in the store that name the clusters that want to restore a snapshot. Each cluster has its own, so none
-    /// overwrites another's claim. Up to release 0.3.0 all wrote into `restore`.
-    private static final Pattern CLAIM = Pattern.compile("restore(-[0-9a-f-]{36})?");
+    /// overwrites another's claim.
+    private static final Pattern CLAIM = Pattern.compile("restore-[0-9a-f-]{36}");
 
     public ClusterMarker {
         servers = Set.copyOf(servers);

@@ -99,7 +99,6 @@ final class CommandParserTest {
         assertEquals(0, run("help " + command));
 
         assertEquals(3, line.out.count("usage: consul-launcher " + command), line.out::toString);
-        assertFalse(line.out.has("scheduled"));
         assertEquals("", line.err.toString());
     }
 

@@ -323,7 +323,7 @@ final class BootstrapTest {
         assertTrue(it.pollUntil(launcher, () -> it.did.getLast().equals("start to bootstrap")));
     }
 
-    /// Release 0.3.0 kept the same file for as long as a new cluster wasn't ready.
+    /// Format 4 has the same file for as long as a new cluster isn't ready.
     @Test
     void deletesALeftoverMarkOfAServerWithDataWithoutRestartingIt() {
         it.disk.texts.put("launcher/founder", "");

@@ -63,9 +63,6 @@ final class LostClusterRestoreTest {
 
     private static final Instant LOST = Instant.parse("2026-12-17T11:30:00Z");
 
-    /// The file into which release 0.3.0 writes its claims.
-    private static final String SHARED_CLAIMS = "restore";
-
     @TempDir
     private Path directory;
 
@@ -505,10 +502,9 @@ final class LostClusterRestoreTest {
     @Test
     void restoresInTheNextRoundWhatThisOneCouldNot() throws Exception {
         Cluster cluster = new Cluster("i-00000001");
-        store.writeText(
-                SHARED_CLAIMS, ClusterMarker.text(List.of(new ClusterMarker("other", now, Set.of("i-00000002")))));
+        new ClusterMarker("other", now, Set.of("i-00000002")).claim(store);
         assertFalse(run(cluster, RecoveryMode.AUTO).decided());
-        store.writeText(SHARED_CLAIMS, "");
+        new ClusterMarker("other", now.minus(Duration.ofDays(1)), Set.of("i-00000002")).claim(store);
         cluster.launcher = new Object();
 
         assertTrue(run(cluster, RecoveryMode.AUTO).decided());

@@ -1,7 +1,6 @@
 package consul.launcher.operator.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -110,12 +109,6 @@ final class SnapshotTaskConsulIT {
         assertEquals(1, SnapshotStore.open(settings).list().size());
         assertEquals("", SnapshotReport.read(new LauncherFiles(home)).trouble());
         assertEquals(List.of(), DirectoryListing.of(temporary));
-    }
-
-    @Test
-    void failsInTheForegroundIfItsOutcomeCantBeSaved() throws IOException {
-        assertTrue(task(home).runOnce());
-        assertFalse(task(Files.createFile(home.resolve("file"))).runOnce());
     }
 
     @Test
