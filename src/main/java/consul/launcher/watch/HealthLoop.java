@@ -61,7 +61,7 @@ final class HealthLoop {
         this.probe = new ConditionProbe(
                 agent.profile().role(),
                 agent.client(),
-                agent.clientSetup().isFargate(),
+                agent.isFargate(),
                 agent.reporting().certificates(),
                 searchesByTag ? outage::runningHosts : List::of);
         var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());
@@ -188,11 +188,10 @@ final class HealthLoop {
     /// minutes to replace the task.
     private void restartClient(Instant now) {
         String fault = "the agent doesn't answer any more";
-        if (restarts.request(ClientRestarts.Remedy.SAME_COMMAND, fault)) {
+        if (restarts.allows(ClientRestarts.Remedy.SAME_COMMAND, fault)) {
             log.warn(fault + ": killing Consul, and starting it again");
             health = health.after(AgentCondition.CLIENT_CLOSED, now);
-            // The client has long been unready, and the poll is waiting for its answer.
-            restarts.restartIfDue();
+            restarts.restart();
         }
     }
 

@@ -23,7 +23,6 @@ import consul.launcher.watch.duty.AgentState;
 import consul.launcher.watch.duty.AgentStateTracker;
 import consul.launcher.watch.duty.ApiFeature;
 import consul.launcher.watch.duty.WakeRule;
-import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.Readiness;
 import consul.launcher.watch.stop.LastSnapshot;
@@ -219,29 +218,17 @@ final class PollLoop {
         AgentObservation seen = readiness.isReady() ? leaderPoll.observeReadyAgent() : leaderPoll.observeUnreadyAgent();
         track(seen);
         AgentObservation complete = readiness.complete(seen, tracker.raftLogFault());
+        readiness.publish(complete);
         if (agent.profile().role() == AgentRole.CLIENT && !isEnding.getAsBoolean()) {
             pollClient(complete);
-        } else {
-            readiness.publish(complete);
         }
     }
 
-    /// A restart is requested before the readiness is published, so that no application starts on a Consul that is
-    /// about to be killed.
     private void pollClient(AgentObservation seen) {
-        if (!restarts.isPending()) {
-            if (Readiness.isReady(seen)) {
-                restarts.sawReady();
-            }
-            boolean isApiClosed = seen.leader() instanceof ApiAnswer.Unreachable;
-            attempt(() -> agent.clientSetup().start().poll(isApiClosed, restarts));
+        if (Readiness.isReady(seen)) {
+            restarts.sawReady();
         }
-        if (restarts.isPending()) {
-            readiness.publish(seen.withFault(Optional.of(AgentCondition.RESTARTING)));
-            restarts.restartIfDue();
-        } else {
-            readiness.publish(seen);
-        }
+        agent.startPoll().poll(seen.leader() instanceof ApiAnswer.Unreachable, restarts);
     }
 
     private void track(AgentObservation seen) {

@@ -10,15 +10,11 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.testkit.Eventually;
-import consul.launcher.testkit.RecordedControl;
-import consul.launcher.watch.client.ClientRestarts.Remedy;
-import consul.launcher.watch.client.ClientSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 final class ReadinessPollTest extends WithWatch {
@@ -52,29 +48,6 @@ final class ReadinessPollTest extends WithWatch {
 
         agent.onAsked = _ -> {};
         Eventually.until("the file", () -> Files.exists(ready()));
-    }
-
-    @Test
-    void isFirstReadyAfterARestartThatItsPollRequests() {
-        var recorded = new RecordedControl();
-        control = recorded;
-        ClientSetup.StartPoll restartOnce = (_, restarts) -> {
-            if (recorded.actions.isEmpty()) {
-                restarts.request(Remedy.SAME_COMMAND, "it is stuck");
-            }
-        };
-        clientSetup = new ClientSetup(restartOnce, /* isFargate= */ false);
-        List<String> beforeReady = new CopyOnWriteArrayList<>();
-        whenLogging = () -> {
-            if (!log.has("ready: the agent knows a leader")) {
-                beforeReady.addAll(recorded.actions);
-            }
-        };
-
-        watch(AgentRole.CLIENT);
-
-        Eventually.until(log::toString, () -> recorded.actions.size() == 2 && Files.exists(ready()));
-        assertTrue(beforeReady.contains("stop"), log::toString);
     }
 
     @Test

@@ -21,7 +21,6 @@ import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedLog;
-import consul.launcher.watch.client.ClientSetup;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.ServerSearch;
@@ -75,7 +74,6 @@ abstract class WithWatch {
     List<String> arguments = List.of();
 
     boolean awaitsRestore;
-    ClientSetup clientSetup = ClientSetup.NONE;
 
     AgentControl control = new AgentControl() {
         @Override
@@ -177,7 +175,8 @@ abstract class WithWatch {
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                         directory),
                 new WatchedAgent.ServerStart(/* isNewNode= */ false, /* defersBootstrap= */ false, awaitsRestore),
-                clientSetup,
+                (_, _) -> {},
+                /* isFargate= */ false,
                 () -> now);
     }
 

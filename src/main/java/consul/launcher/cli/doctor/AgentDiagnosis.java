@@ -107,7 +107,6 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
             case STUCK -> "if this lasts for two minutes, kill this container; see " + Docs.runbook("hung-leader");
             case SERVERS_REPLACED -> "see " + Docs.runbook("waiting");
             case EXPIRED -> "see " + Docs.runbook("certificate");
-            case RESTARTING -> ASK_AGAIN + "; its log says why";
         };
     }
 

@@ -35,7 +35,7 @@ import consul.launcher.watch.AgentWatch;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.catalog.CatalogPoll;
 import consul.launcher.watch.catalog.CatalogProbe;
-import consul.launcher.watch.client.ClientSetup;
+import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
@@ -133,10 +133,17 @@ final class AgentWatchFactory {
                 settings.environment().valueOrDefault(Variables.TMPDIR));
         boolean awaitsRestore = role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot());
         var serverStart = new WatchedAgent.ServerStart(isNewNode, plan.defersBootstrap(), awaitsRestore);
-        ClientSetup clientSetup = role == AgentRole.CLIENT
-                ? new ClientSetup(certificateWait(explicit, clock), settings.isFargate())
-                : ClientSetup.NONE;
-        return new WatchedAgent(profile, client, files, controls, reporting, stopping, serverStart, clientSetup, clock);
+        return new WatchedAgent(
+                profile,
+                client,
+                files,
+                controls,
+                reporting,
+                stopping,
+                serverStart,
+                certificateWait(explicit, clock),
+                settings.isFargate(),
+                clock);
     }
 
     private Optional<DiskWatch> diskWatch(
@@ -176,9 +183,9 @@ final class AgentWatchFactory {
         return features;
     }
 
-    private ClientSetup.StartPoll certificateWait(ExplicitSettings explicit, SteadyClock clock) {
+    private ClientRestarts.StartPoll certificateWait(ExplicitSettings explicit, SteadyClock clock) {
         if (!plan.has(Safeguard.CERTIFICATE_RESTART)) {
-            return ClientSetup.NONE.start();
+            return (_, _) -> {};
         }
         var client = new StartingClient(context.proc(), data, explicit.gossipPort(), joins);
         return new CertificateWait(client, clock, Math::random, log);

@@ -5,7 +5,6 @@ import consul.launcher.common.time.Durations;
 import consul.launcher.start.plan.PassedServers;
 import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.watch.client.ClientRestarts.Remedy;
-import consul.launcher.watch.client.ClientSetup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,7 +16,7 @@ import java.util.function.DoubleSupplier;
 /// Such a Consul has no API through which the operator could join it, and asks only the servers of its command line.
 /// So the launcher searches by tag again and again, and restarts Consul if that can help. The restart disturbs nobody,
 /// since the agent serves nothing yet.
-final class CertificateWait implements ClientSetup.StartPoll {
+final class CertificateWait implements ClientRestarts.StartPoll {
 
     /// The pause between two searches lies between half of this time and all of it. Each is one request to EC2.
     private static final Duration PAUSE = Duration.ofSeconds(50);
@@ -77,9 +76,10 @@ final class CertificateWait implements ClientSetup.StartPoll {
         PassedServers found = client.search().orAddressesOf(passed);
         Optional<Remedy> remedy = remedy(passed, found);
         // The certificate may have come during the search.
-        if (remedy.isPresent() && client.awaitsCertificate() && restarts.request(remedy.get(), FAULT)) {
+        if (remedy.isPresent() && client.awaitsCertificate() && restarts.allows(remedy.get(), FAULT)) {
             log.info(FAULT + ": restarting Consul after a new search by tag");
             client.passAtNextStart(found);
+            restarts.restart();
         }
     }
 

@@ -6,11 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// Bounds the restarts of a client's Consul and spaces them out, whatever their cause. Any thread may request a
-/// restart. The poll loop carries it out, after it has deleted the ready file.
+/// Restarts a client's Consul, and bounds those restarts, whatever their cause.
 public final class ClientRestarts {
-
-    private static final Duration LEAST_PAUSE = Duration.ofSeconds(10);
 
     /// A client that is ready this long after its last restart counts as cured, and its restarts are forgotten.
     private static final Duration CURE = Duration.ofMinutes(10);
@@ -30,13 +27,17 @@ public final class ClientRestarts {
         }
     }
 
+    /// A step of each poll, which helps a Consul that is stuck in its start.
+    public interface StartPoll {
+        void poll(boolean isApiClosed, ClientRestarts restarts);
+    }
+
     private final ConsulPause consul;
     private final InstantSource clock;
     private final Log log;
 
     private int count;
     private Instant last = Instant.MIN;
-    private boolean isPending;
 
     public ClientRestarts(ConsulPause consul, InstantSource clock, Log log) {
         this.consul = consul;
@@ -44,10 +45,10 @@ public final class ClientRestarts {
         this.log = log;
     }
 
-    /// Returns whether Consul will be restarted. Warns once if the bound is reached.
+    /// Returns whether Consul may be restarted. Warns once if the bound is reached.
     ///
     /// @param fault why Consul should be restarted, for that warning
-    public synchronized boolean request(Remedy remedy, String fault) {
+    public synchronized boolean allows(Remedy remedy, String fault) {
         if (count >= remedy.bound) {
             log.warnOnce(
                     TOPIC,
@@ -56,33 +57,20 @@ public final class ClientRestarts {
                             + " consul-launcher doctor");
             return false;
         }
-        isPending = true;
         return true;
-    }
-
-    public synchronized boolean isPending() {
-        return isPending;
     }
 
     /// Call at each poll that finds the client ready.
     public synchronized void sawReady() {
-        if (hasPassed(CURE)) {
+        if (!clock.instant().isBefore(last.plus(CURE))) {
             count = 0;
             log.faults().clear(TOPIC);
         }
     }
 
-    /// Carries a requested restart out, unless the last one was a moment ago.
-    public synchronized void restartIfDue() {
-        if (isPending && hasPassed(LEAST_PAUSE)) {
-            isPending = false;
-            count++;
-            consul.restartClient();
-            last = clock.instant();
-        }
-    }
-
-    private boolean hasPassed(Duration sinceLastRestart) {
-        return !clock.instant().isBefore(last.plus(sinceLastRestart));
+    public synchronized void restart() {
+        count++;
+        consul.restartClient();
+        last = clock.instant();
     }
 }

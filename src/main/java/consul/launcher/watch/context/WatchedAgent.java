@@ -7,7 +7,7 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.catalog.CatalogPoll;
-import consul.launcher.watch.client.ClientSetup;
+import consul.launcher.watch.client.ClientRestarts;
 import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Operators;
@@ -33,7 +33,8 @@ public record WatchedAgent(
         Reporting reporting,
         Stopping stopping,
         ServerStart serverStart,
-        ClientSetup clientSetup,
+        ClientRestarts.StartPoll startPoll,
+        boolean isFargate,
         InstantSource clock) {
 
     /// The ways to act on Consul and its cluster.

@@ -51,8 +51,6 @@ public enum AgentCondition {
     /// An agent that has worked is locked out. After a restart it wouldn't even serve its own instance.
     EXPIRED("the agent is locked out of its cluster, and a certificate has expired", "see 'consul-launcher doctor'"),
 
-    RESTARTING("the launcher is about to restart Consul", "see its log"),
-
     /// This is normal while Consul loads its data, at its start and after a recovery.
     API_CLOSED("the agent's API accepts no connections"),
 

@@ -107,10 +107,10 @@ final class DiagnosisTest {
                     CLIENT_CLOSED,
                     HUNG,
                     EXPIRED -> "";
-            case WORKING, WAITING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, STUCK, RESTARTING -> own.leader;
+            case WORKING, WAITING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, STUCK -> own.leader;
         };
         int expected = switch (condition) {
-            case WORKING, WAITING, LOG_BEHIND, NOT_VOTING, VOTE_UNKNOWN, RESTARTING -> 0;
+            case WORKING, WAITING, LOG_BEHIND, NOT_VOTING, VOTE_UNKNOWN -> 0;
             case LOG_DIVERGED, STUCK, SURVIVING, CUT_OFF, NO_SERVER, LOCKED_OUT, SERVERS_REPLACED -> 1;
             case API_CLOSED, CLIENT_CLOSED, HUNG, EXPIRED -> 1;
         };

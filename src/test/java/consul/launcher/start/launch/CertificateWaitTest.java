@@ -143,7 +143,6 @@ final class CertificateWaitTest implements CertificateWait.Client {
     private void poll(int seconds) {
         for (int second = 0; second < seconds; second++) {
             wait.poll(/* isApiClosed= */ true, bound);
-            bound.restartIfDue();
             now = now.plusSeconds(1);
         }
     }

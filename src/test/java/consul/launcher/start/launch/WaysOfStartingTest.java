@@ -137,7 +137,7 @@ final class WaysOfStartingTest {
             case TERMINATION_NOTICE -> agent.stopping().notices().isPresent();
             case CATALOG_CHECK -> agent.reporting().catalog().isPresent();
             case HANG_RESTART -> !agent.profile().isServer();
-            case CERTIFICATE_RESTART -> agent.clientSetup().start() instanceof CertificateWait;
+            case CERTIFICATE_RESTART -> agent.startPoll() instanceof CertificateWait;
             // These come before Consul starts, and ask the plan themselves.
             case EMPTY_CLUSTER_CHECK, CHECK_HANDOVER -> plan.has(safeguard);
         };

@@ -1,8 +1,6 @@
 package consul.launcher.watch.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.testkit.RecordedControl;
@@ -31,24 +29,10 @@ final class ClientRestartsTest {
     }
 
     @Test
-    void putsOffARestartThatFollowsAnotherAtOnce() {
-        restartAfter(Duration.ZERO);
-
-        restartAfter(Duration.ofSeconds(9));
-        assertEquals(1, count());
-        assertTrue(restarts.isPending());
-
-        now = now.plusSeconds(1);
-        restarts.restartIfDue();
-        assertEquals(2, count());
-    }
-
-    @Test
     void leavesConsulRunningAtTheBoundAndWarnsOnce() {
         restartEachMinute(20);
 
         assertEquals(15, count());
-        assertFalse(restarts.isPending());
         assertEquals(1, log.count("it fails, but Consul is left running"), log::toString);
     }
 
@@ -74,8 +58,9 @@ final class ClientRestartsTest {
 
     private void restartAfter(Duration pause) {
         now = now.plus(pause);
-        restarts.request(Remedy.SAME_COMMAND, "it fails");
-        restarts.restartIfDue();
+        if (restarts.allows(Remedy.SAME_COMMAND, "it fails")) {
+            restarts.restart();
+        }
     }
 
     private int count() {
