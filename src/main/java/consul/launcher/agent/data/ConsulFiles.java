@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Opens files that Consul's user owns. The launcher may be root, so it opens regular files only, and no link.
-final class ConsulFiles {
+public final class ConsulFiles {
 
     private ConsulFiles() {}
 
@@ -22,7 +22,7 @@ final class ConsulFiles {
     }
 
     /// The file's text; empty if it can't be read or has more bytes than the limit.
-    static String text(Path file, int limit) {
+    public static String text(Path file, int limit) {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(limit + 1);
             return bytes.length > limit ? "" : new String(bytes, StandardCharsets.UTF_8);

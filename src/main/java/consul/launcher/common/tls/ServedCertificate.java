@@ -88,7 +88,8 @@ public record ServedCertificate(List<X509Certificate> chain, Optional<String> co
         }
     }
 
-    private static final class ChainRecorder implements X509TrustManager {
+    /// Accepts any certificate.
+    static final class ChainRecorder implements X509TrustManager {
 
         private List<X509Certificate> chain = List.of();
 

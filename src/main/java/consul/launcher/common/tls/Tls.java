@@ -31,7 +31,8 @@ public final class Tls {
             return client(authorities(settings), own, host);
         }
         // CONSUL_HTTP_SSL_VERIFY=false also skips the check of the name, as in Consul's own tools.
-        return new Http(builder(new TrustEverybody(), own, host).hostnameVerifier((_, _) -> true));
+        return new Http(
+                builder(new ServedCertificate.ChainRecorder(), own, host).hostnameVerifier((_, _) -> true));
     }
 
     /// As above, but trusts these CAs. If the list is empty, the JVM's trust store is used.
@@ -68,7 +69,8 @@ public final class Tls {
         }
     }
 
-    private static X509TrustManager trust(List<? extends Certificate> authorities) throws TlsException {
+    /// Trusts these authorities, or the JVM's own if the list is empty.
+    public static X509TrustManager trust(List<? extends Certificate> authorities) throws TlsException {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -105,23 +107,5 @@ public final class Tls {
             }
         }
         return all;
-    }
-
-    private static final class TrustEverybody implements X509TrustManager {
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType) {
-            // Only servers check clients.
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) {
-            // Every certificate is accepted.
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
     }
 }

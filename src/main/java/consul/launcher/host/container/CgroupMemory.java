@@ -1,7 +1,6 @@
 package consul.launcher.host.container;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import consul.launcher.common.files.KernelFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +27,7 @@ public record CgroupMemory(Optional<Limit> limit, boolean mayHideLimit) {
         boolean isVersion1 = false;
         boolean isNamespaceRoot = false;
         // Each line is ID:CONTROLLERS:PATH. That of cgroup v2 names no controller.
-        for (String line : lines(proc.resolve("self/cgroup"))) {
+        for (String line : KernelFile.text(proc.resolve("self/cgroup")).lines().toList()) {
             String[] fields = line.split(":", 3);
             if (fields.length < 3) {
                 continue;
@@ -78,19 +77,8 @@ public record CgroupMemory(Optional<Limit> limit, boolean mayHideLimit) {
 
     /// @param key what stands before the number of bytes in its line
     private static Optional<Limit> limitIn(Path file, String key) {
-        for (String line : lines(file)) {
-            if (line.startsWith(key) && line.substring(key.length()).matches(BYTES)) {
-                return Optional.of(new Limit(Long.parseLong(line.substring(key.length())) >> 20, file.toString()));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static List<String> lines(Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (IOException e) {
-            return List.of();
-        }
+        return KernelFile.field(file, key)
+                .filter(bytes -> bytes.matches(BYTES))
+                .map(bytes -> new Limit(Long.parseLong(bytes) >> 20, file.toString()));
     }
 }

@@ -11,9 +11,9 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import okhttp3.HttpUrl;
 
 /// The network interfaces of the machine, or of the container's network namespace. An interface that can't be read
 /// counts as having no address.
@@ -124,15 +124,6 @@ public record NetworkInterfaces(CommandRunner runner) {
     /// By RFC 5952, with `::` for the longest run of zeros: `2001:db8::7`, where the JDK has `2001:db8:0:0:0:0:0:7`.
     static String shortened(Inet6Address address) {
         String withoutZone = address.getHostAddress().replaceFirst("%.*", "");
-        List<String> groups = List.of(withoutZone.split(":"));
-        for (int length = groups.size(); length > 1; length--) {
-            int at = Collections.indexOfSubList(groups, Collections.nCopies(length, "0"));
-            if (at >= 0) {
-                String before = String.join(":", groups.subList(0, at));
-                String after = String.join(":", groups.subList(at + length, groups.size()));
-                return before + "::" + after;
-            }
-        }
-        return withoutZone;
+        return new HttpUrl.Builder().scheme("http").host(withoutZone).build().host();
     }
 }

@@ -1,8 +1,8 @@
 package consul.launcher.host.process;
 
+import consul.launcher.common.files.KernelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,18 +44,13 @@ public record DiskWait(Path thread, String switches) {
     }
 
     private static Optional<DiskWait> ofThread(Path thread) {
-        try {
-            String status = Files.readString(thread.resolve("status"), StandardCharsets.ISO_8859_1);
-            if (!status.contains("State:\tD")) {
-                return Optional.empty();
-            }
-            return status.lines()
-                    .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
-                    .findFirst()
-                    .map(switches -> new DiskWait(thread, switches));
-        } catch (IOException e) {
-            // The thread has ended.
+        String status = KernelFile.text(thread.resolve("status"));
+        if (!status.contains("State:\tD")) {
             return Optional.empty();
         }
+        return status.lines()
+                .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
+                .findFirst()
+                .map(switches -> new DiskWait(thread, switches));
     }
 }

@@ -1,6 +1,7 @@
 package consul.launcher.host.process;
 
 import consul.launcher.common.files.DirectoryListing;
+import consul.launcher.common.files.KernelFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +39,10 @@ public record ListeningSockets(List<InetSocketAddress> sockets) {
             if (!files.isEmpty()) {
                 rows.removeIf(row -> !files.contains("socket:[" + row.inode() + "]"));
             } else {
-                String uid = uid(process);
+                // The last of the four ids is the one that owns sockets.
+                String uid = KernelFile.field(process.resolve("status"), "Uid:")
+                        .orElse("")
+                        .replaceFirst(".*\t", "");
                 rows.removeIf(row -> !row.uid().equals(uid));
             }
             return new ListeningSockets(rows.stream().map(Row::address).toList());
@@ -97,15 +101,5 @@ public record ListeningSockets(List<InetSocketAddress> sockets) {
         } catch (IOException e) {
             return Set.of();
         }
-    }
-
-    /// The user that owns the process's sockets, which is the last of its four user ids.
-    private static String uid(Path process) throws IOException {
-        for (String line : Files.readAllLines(process.resolve("status"))) {
-            if (line.startsWith("Uid:")) {
-                return line.substring(line.lastIndexOf('\t') + 1);
-            }
-        }
-        return "";
     }
 }

@@ -1,8 +1,6 @@
 package consul.launcher.host.process;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import consul.launcher.common.files.KernelFile;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -21,16 +19,13 @@ public record ProcessIdentity(String pid, String startTicks) {
     ///
     /// @param process its directory in `/proc`
     public static Optional<ProcessIdentity> of(Path process) {
-        try {
-            String stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            if (fields[0].equals(ZOMBIE)) {
-                return Optional.empty();
-            }
-            return Optional.of(new ProcessIdentity(stat.substring(0, stat.indexOf(' ')), fields[START_FIELD]));
-        } catch (IOException e) {
+        String stat = KernelFile.text(process.resolve("stat"));
+        if (stat.isEmpty()) {
             return Optional.empty();
         }
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        var identity = new ProcessIdentity(stat.substring(0, stat.indexOf(' ')), fields[START_FIELD]);
+        return fields[0].equals(ZOMBIE) ? Optional.empty() : Optional.of(identity);
     }
 
     public boolean isAlive(Path proc) {

@@ -1,9 +1,9 @@
 package consul.launcher.host.process;
 
 import consul.launcher.common.files.DirectoryListing;
+import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.variable.Environment;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ public final class RunningAgents {
     /// one of its threads waits for a disk.
     public static List<Path> ending(Path proc) {
         return processes(proc).stream()
-                .filter(RunningAgents::isNamedConsul)
+                .filter(process -> KernelFile.text(process.resolve("comm")).equals("consul\n"))
                 .filter(process -> readWords(process.resolve("cmdline")).isEmpty())
                 .toList();
     }
@@ -129,15 +129,6 @@ public final class RunningAgents {
         }
     }
 
-    private static boolean isNamedConsul(Path process) {
-        try {
-            return Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1)
-                    .equals("consul\n");
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     private static List<List<String>> commandLinesAbove(Path process) {
         List<List<String>> lines = new ArrayList<>();
         for (Optional<Path> above = parentOf(process); above.isPresent(); above = parentOf(above.get())) {
@@ -148,15 +139,7 @@ public final class RunningAgents {
 
     /// Empty for a process that is gone, or whose parent is outside the container.
     private static Optional<Path> parentOf(Path process) {
-        try {
-            return Files.readAllLines(process.resolve("status"), StandardCharsets.ISO_8859_1).stream()
-                    .filter(line -> line.startsWith(PARENT))
-                    .findFirst()
-                    .map(line -> process.resolveSibling(
-                            line.substring(PARENT.length()).strip()));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return KernelFile.field(process.resolve("status"), PARENT).map(process::resolveSibling);
     }
 
     private static boolean isProcess(Path entry) {
@@ -175,17 +158,11 @@ public final class RunningAgents {
         return program.equals("consul") || program.endsWith("/consul");
     }
 
-    /// A process's `cmdline` or `environ`. Empty for a process that is gone or belongs to another user.
+    /// A process's `cmdline` or `environ`, in which each word ends with a NUL.
     private static List<String> readWords(Path file) {
-        try {
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-            if (text.isEmpty()) {
-                return List.of();
-            }
-            // Each word ends with a NUL.
-            return List.of(text.substring(0, text.length() - 1).split("\0", -1));
-        } catch (IOException e) {
-            return List.of();
-        }
+        String text = KernelFile.text(file);
+        return text.isEmpty()
+                ? List.of()
+                : List.of(text.substring(0, text.length() - 1).split("\0", -1));
     }
 }

@@ -1,7 +1,6 @@
 package consul.launcher.host.process;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import consul.launcher.common.files.KernelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ final class SignalDeath {
 
     private static String causeOfKill() {
         for (Path file : MEMORY_EVENTS) {
-            String count = oomKills(file);
+            String count = KernelFile.field(file, OOM_KILL).orElse("");
             if (count.equals("0")) {
                 return ", not by the launcher and not for lack of memory: " + file + " counts no oom_kill";
             }
@@ -60,19 +59,5 @@ final class SignalDeath {
             }
         }
         return ", not by the launcher; out of memory, perhaps: the cgroup's counters can't be read";
-    }
-
-    /// An empty string if the file has no such count.
-    private static String oomKills(Path file) {
-        try {
-            for (String line : Files.readAllLines(file)) {
-                if (line.startsWith(OOM_KILL)) {
-                    return line.substring(OOM_KILL.length());
-                }
-            }
-        } catch (IOException e) {
-            // The file belongs to the other version of cgroups, or none is mounted.
-        }
-        return "";
     }
 }

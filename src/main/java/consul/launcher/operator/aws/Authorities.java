@@ -2,21 +2,19 @@ package consul.launcher.operator.aws;
 
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.Pem;
+import consul.launcher.common.tls.Tls;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
-import org.jspecify.annotations.Nullable;
 
 /// The certificate authorities that are trusted for AWS's APIs: the JVM's own, and those in the PEM files that
 /// `AWS_CA_BUNDLE` and `SSL_CERT_FILE` name.
@@ -54,25 +52,13 @@ record Authorities(List<Certificate> added, List<String> unusable) {
         }
         try {
             List<Certificate> all = new ArrayList<>(added);
-            all.addAll(List.of(trustManager(null).getAcceptedIssuers()));
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate certificate : all) {
-                store.setCertificateEntry("authority-" + store.size(), certificate);
-            }
-            X509TrustManager trust = trustManager(store);
+            all.addAll(List.of(Tls.trust(List.of()).getAcceptedIssuers()));
+            X509TrustManager trust = Tls.trust(all);
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(null, new TrustManager[] {trust}, null);
             client.sslSocketFactory(tls.getSocketFactory(), trust);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("TLS can't be set up", e);
         }
-    }
-
-    /// @param store null for the JVM's own
-    private static X509TrustManager trustManager(@Nullable KeyStore store) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 }

@@ -1,12 +1,10 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -60,12 +58,7 @@ record AwsSigns(LauncherContext context, Discovery discovery) {
                 .contains("amazon");
     }
 
-    /// In lower case; an empty string if the file can't be read.
     private static String text(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
-        } catch (IOException e) {
-            return "";
-        }
+        return KernelFile.text(file).toLowerCase(Locale.ROOT);
     }
 }

@@ -1,6 +1,7 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.command.ConsulVersion;
+import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.settings.Settings;
@@ -90,11 +91,7 @@ public record LauncherContext(
 
     /// The name that Consul takes without `-node`; empty if it can't be read.
     public String hostName() {
-        try {
-            return Files.readString(proc.resolve("sys/kernel/hostname")).strip();
-        } catch (IOException e) {
-            return "";
-        }
+        return KernelFile.text(proc.resolve("sys/kernel/hostname")).strip();
     }
 
     /// The identity that a command needs to ask EC2. The metadata service is tried once.

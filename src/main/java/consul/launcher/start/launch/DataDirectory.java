@@ -3,6 +3,7 @@ package consul.launcher.start.launch;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.ConsulFiles;
 import consul.launcher.agent.data.DataDamage;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
@@ -26,11 +27,8 @@ import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.HealthFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -271,7 +269,10 @@ public final class DataDirectory implements AutoCloseable {
     /// it, or the owner isn't known.
     private static Optional<Problem> foreignOwner(Path data, Identity identity) {
         String self = identity.instanceId().orElse("");
-        String owner = readOwner(data.resolve(LauncherFiles.OWNER)).orElse(self);
+        // Consul's user may write this file, so only an instance id counts.
+        String written =
+                ConsulFiles.text(data.resolve(LauncherFiles.OWNER), MAX_OWNER).strip();
+        String owner = InstanceId.isOne(written) ? written : self;
         if (self.isEmpty() || owner.equals(self)) {
             return Optional.empty();
         }
@@ -280,18 +281,5 @@ public final class DataDirectory implements AutoCloseable {
                         + ": if it came with a machine image or a snapshot, two agents have the same node id",
                 "stop this agent, empty " + data + " here and in the image, and start it again; if the data was"
                         + " moved on purpose, write " + self + " into " + data.resolve("launcher/owner")));
-    }
-
-    /// Consul's user may write this file, so a link isn't followed, and only an instance id is returned.
-    private static Optional<String> readOwner(Path file) {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            return Optional.empty();
-        }
-        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            return Optional.of(new String(in.readNBytes(MAX_OWNER), StandardCharsets.UTF_8).strip())
-                    .filter(InstanceId::isOne);
-        } catch (IOException e) {
-            return Optional.empty();
-        }
     }
 }

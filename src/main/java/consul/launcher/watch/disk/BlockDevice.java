@@ -1,7 +1,7 @@
 package consul.launcher.watch.disk;
 
+import consul.launcher.common.files.KernelFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -29,12 +29,8 @@ record BlockDevice(Path diskstats, long number) {
     long writtenSectors() {
         Pattern line =
                 Pattern.compile("(?m)^ *" + major() + " +" + minor() + "(?: \\S+){" + FIELDS_BETWEEN + "} (\\d+)");
-        try {
-            Matcher found = line.matcher(Files.readString(diskstats, StandardCharsets.ISO_8859_1));
-            return found.find() ? Long.parseUnsignedLong(found.group(1)) : 0;
-        } catch (IOException e) {
-            return 0;
-        }
+        Matcher found = line.matcher(KernelFile.text(diskstats));
+        return found.find() ? Long.parseUnsignedLong(found.group(1)) : 0;
     }
 
     /// Linux keeps the major number in bits 8 to 19, and the minor number around it.

@@ -2,10 +2,9 @@ package consul.launcher.watch.dispatch;
 
 import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.protocol.Message.FaultReport;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -69,15 +68,8 @@ public record ThrashingGuard(Path proc, BooleanSupplier isConsulSlow) {
 
     /// What a process has read from disk; 0 if it has ended, or the kernel doesn't count that.
     private long mebibytesReadBy(long pid) {
-        try {
-            for (String line : Files.readAllLines(proc.resolve(pid + "/io"))) {
-                if (line.startsWith(READ_BYTES)) {
-                    return Long.parseLong(line.substring(READ_BYTES.length())) >> 20;
-                }
-            }
-            return 0;
-        } catch (IOException e) {
-            return 0;
-        }
+        return Long.parseLong(
+                        KernelFile.field(proc.resolve(pid + "/io"), READ_BYTES).orElse("0"))
+                >> 20;
     }
 }
