@@ -505,7 +505,6 @@ final class IdentityPlanTest {
         assertEquals(keeps, plan.contains("give -advertise=" + IPV6), plan);
     }
 
-    /// Its next task or its standby may run a release that advertises IPv4.
     @ParameterizedTest
     @CsvSource({
         "with-instance, agent,         other 10.0.2.17,        " + ELSEWHERE,

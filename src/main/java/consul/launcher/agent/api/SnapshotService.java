@@ -100,7 +100,7 @@ public final class SnapshotService {
         return service.inCatalog().map(entries -> entries.stream().anyMatch(isThere));
     }
 
-    /// A service that an earlier release registered has no due time.
+    /// A service in stored data may have no due time.
     static Instant overdue(JsonNode entry) {
         try {
             return Instant.parse(entry.path("ServiceMeta").path(OVERDUE).asText());

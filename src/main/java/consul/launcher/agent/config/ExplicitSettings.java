@@ -275,7 +275,7 @@ public final class ExplicitSettings {
     /// The empty values in files that undo a generated key.
     public List<Setting> emptied(String key) {
         Map<String, Setting> emptied = ofFiles().emptied();
-        return KeyNames.emptying(key).stream()
+        return KeyNames.thatUnsetIfEmpty(key).stream()
                 .filter(emptied::containsKey)
                 .map(emptied::get)
                 .toList();
@@ -284,7 +284,7 @@ public final class ExplicitSettings {
     /// Whether an early file has an empty value for a generated key, and no late one has.
     public boolean isEmptiedOnlyEarly(String key) {
         return emptied(key).isEmpty()
-                && KeyNames.emptying(key).stream().anyMatch(ofFiles().emptiedEarly()::contains);
+                && KeyNames.thatUnsetIfEmpty(key).stream().anyMatch(ofFiles().emptiedEarly()::contains);
     }
 
     /// How many keys of node metadata are set.

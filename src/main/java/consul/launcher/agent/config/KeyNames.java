@@ -36,8 +36,8 @@ final class KeyNames {
         return new String[] {key};
     }
 
-    /// The names under which an empty value undoes the key. Consul prefers `ca_file` to any `ca_path`.
-    static List<String> emptying(String key) {
+    /// The names of a key under which an empty value unsets it. Consul prefers `ca_file` to any `ca_path`.
+    static List<String> thatUnsetIfEmpty(String key) {
         return Stream.of(of(key)).filter(name -> !name.endsWith("ca_path")).toList();
     }
 

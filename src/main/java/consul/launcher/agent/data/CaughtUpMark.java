@@ -9,8 +9,8 @@ import java.util.Optional;
 /// The file `launcher/caught-up`: the last time at which this server's raft log was known to have every committed
 /// entry.
 ///
-/// Releases up to 0.2.0 kept that time in `launcher/complete`. It was based on heartbeats and may be wrong, so that
-/// file is never used to limit the estimate of lost writes.
+/// Formats 2 and 3 have that time in `launcher/complete`. It was based on heartbeats and may be wrong, so that file is
+/// never used to limit the estimate of lost writes.
 ///
 /// @param index the last entry that was known to be committed then
 public record CaughtUpMark(Instant at, long index) {

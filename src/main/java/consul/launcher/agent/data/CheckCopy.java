@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// - `launcher/check-HASH` is the copy. If `checks/HASH` is another file, the check was registered anew.
 /// - `checks/state/HASH` is the mark. Consul deletes that name when any check is deregistered, but not at its start.
 ///   It reads the file only for a TTL check, and then takes a mark for an expired heartbeat.
-/// - `launcher/marked-HASH` says that the mark was made. A copy of 0.8.0 has none.
+/// - `launcher/marked-HASH` says that the mark was made. A copy of format 7 has none.
 final class CheckCopy {
 
     private static final String COPY = "check-";

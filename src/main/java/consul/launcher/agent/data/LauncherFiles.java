@@ -18,10 +18,10 @@ public final class LauncherFiles {
     public static final String LEDGER = "launcher/ledger";
 
     /// A second copy of the ledger's time at which the raft log was complete. Only this copy counts, since the ledger
-    /// may come from a release up to 0.2.0, in which that time may be wrong.
+    /// may be of format 3 or earlier, in which that time may be wrong.
     public static final String LEDGER_COMPLETE = LEDGER + ".complete";
 
-    /// The file that releases up to 0.2.0 wrote instead of the [CaughtUpMark].
+    /// The file that formats 2 and 3 have instead of the [CaughtUpMark].
     private static final String EARLIER_CONTACT = "launcher/complete";
 
     /// The latest recovery decision, for `recovery status` and `recovery plan`.

@@ -22,7 +22,7 @@ public final class RecoveryJournal {
     /// Where `peers.json` is written first. It is in `raft`, which may be on another volume.
     private static final String STAGED_PEERS = "raft/peers.json.launcher";
 
-    /// An earlier release also wrote the steps COPY and WRITE, in which Consul wasn't started yet.
+    /// Format 1 also has the steps COPY and WRITE, in which Consul wasn't started yet.
     private static final Pattern JOURNAL_LINE = Pattern.compile("consul-launcher recovery (\\w+) (COPY|WRITE|START)\n");
 
     /// The origin of `raft/peers.json`.

@@ -83,7 +83,7 @@ public final class DoctorCommand {
 
     private void checkEverything(List<String> words, Optional<WriteExam> write) {
         if (words.isEmpty()) {
-            new OutageSurvey(target).ask().ifPresent(this::reportOutage);
+            new OutageSurvey(target).findMissingVoters().ifPresent(this::reportOutage);
         }
         // Each check must describe the same agent.
         List<List<String>> running = target.arguments().stream().limit(1).toList();

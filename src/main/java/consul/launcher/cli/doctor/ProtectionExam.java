@@ -50,7 +50,7 @@ final class ProtectionExam {
         setup.variablesWithoutEffect().ifPresent(text -> report.warning("entry point", text));
         Protections known = ProtectionRules.decide(setup.agent(), observed);
         Protections all = whyRecoveryIsUnknown
-                .map(why -> known.withUnknown(Protection.RECOVERY, why))
+                .map(why -> known.withUnknown(Protection.RECOVERY, ProtectionState.unknown(why)))
                 .orElse(known);
         if (report.isPipe()) {
             all.states().forEach(this::print);

@@ -28,8 +28,9 @@ public record OutageSurvey(TargetAgent target) {
         NO_ANSWER
     }
 
-    public Optional<MissingVoters> ask() {
-        return leader() == Leader.NONE ? answers().flatMap(this::in) : Optional.empty();
+    /// Empty unless the agent knows no leader.
+    public Optional<MissingVoters> findMissingVoters() {
+        return leader() == Leader.NONE ? answers().flatMap(this::missingVotersIn) : Optional.empty();
     }
 
     public Leader leader() {
@@ -47,7 +48,7 @@ public record OutageSurvey(TargetAgent target) {
     /// Empty for a server that is locked out: the voters are missing only from its own gossip pool.
     ///
     /// @param answers of an agent that knows no leader
-    public Optional<MissingVoters> in(ServerAnswers answers) {
+    public Optional<MissingVoters> missingVotersIn(ServerAnswers answers) {
         boolean isLockedOut = new SavedHealth(target)
                 .published()
                 .filter(health -> health.condition().state().isLockedOut())

@@ -74,7 +74,8 @@ final class RecoveryConsole {
             boolean isWatched = whyUnwatched().isEmpty();
             boolean makesPlans = isWatched
                     && (report.isPresent() || context.settings().recovery().mode() != RecoveryMode.OFF);
-            outage.ifPresent(answers -> context.printLaidOut(withoutLeader(survey.in(answers), report, makesPlans)));
+            outage.ifPresent(answers ->
+                    context.printLaidOut(withoutLeader(survey.missingVotersIn(answers), report, makesPlans)));
             print(report.isEmpty() && isWatched ? withoutReport(leader, makesPlans) : describe(report));
             return print("\n" + status.directory(text::peersFile) + snapshots());
         });

@@ -81,7 +81,7 @@ record RecoveryText(Terminal terminal) {
     }
 
     private static boolean hasStep(Optional<OutageReport> report) {
-        return report.isPresent() && report.get().text().contains(Decision.Blocked.NEXT);
+        return report.filter(OutageReport::hasStep).isPresent();
     }
 
     private String noLeader(String what, String step) {

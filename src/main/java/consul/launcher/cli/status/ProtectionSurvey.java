@@ -13,9 +13,9 @@ import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionRules;
 import consul.launcher.watch.protection.ProtectionSetup.Start;
+import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.AlarmFactsProbe;
-import consul.launcher.watch.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +94,12 @@ final class ProtectionSurvey {
         for (Pending question : pending) {
             ApiAnswer<?> answer = question.answer().join();
             if (answer.toOptional().isEmpty()) {
-                String why = answer.isLate() ? ClusterStatus.LATE : answer.describe();
-                states = states.withUnknown(question.protection(), why);
+                var unknown = answer.isLate() ? ProtectionState.LATE : ProtectionState.unknown(answer.describe());
+                states = states.withUnknown(question.protection(), unknown);
             }
         }
-        return isLeaderless ? states.withUnknown(Protection.RECOVERY, Protections.RECOVERY_IN_OUTAGE) : states;
+        return isLeaderless
+                ? states.withUnknown(Protection.RECOVERY, ProtectionState.unknown(Protections.RECOVERY_IN_OUTAGE))
+                : states;
     }
 }

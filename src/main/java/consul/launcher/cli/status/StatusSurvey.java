@@ -132,7 +132,7 @@ final class StatusSurvey {
                 isServer && !answers.isFromClient() ? write : write.onClient(),
                 late,
                 otherCluster.join(),
-                hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(target).in(answers));
+                hasLeader || isDiskLate ? Optional.empty() : new OutageSurvey(target).missingVotersIn(answers));
     }
 
     /// Which certificate expires soon or has expired, and which can't be read.

@@ -123,11 +123,6 @@ public enum BlockedReason implements Obstacle {
         this.next = next;
     }
 
-    /// Whether a decision's text gives this reason, for whatever subjects.
-    public boolean isNamedIn(String text) {
-        return text.contains(what.replace("{}", ""));
-    }
-
     @Override
     public String what() {
         return what;

@@ -1,12 +1,11 @@
 package consul.launcher.operator.evidence;
 
-import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.ledger.AnswerIndex;
 import consul.launcher.operator.ledger.DeathProof;
-import consul.launcher.operator.ledger.ServerInstances;
+import consul.launcher.operator.ledger.Whereabouts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -68,16 +67,17 @@ public final class Liveness {
 
     /// Why an instance has no proof of death.
     PossiblyAlive unproven(String name) {
-        if (ServerInstances.isMove(name)) {
-            return new PossiblyAlive(BlockedReason.MOVED, name, name);
-        }
-        if (!InstanceId.isOne(name)) {
-            return new PossiblyAlive(
-                    BlockedReason.NOT_AN_INSTANCE, name, "no node metadata instance-id was seen of " + name);
-        }
-        return switch (facts.ec2().byId()) {
-            case AwsFailure failure -> new PossiblyAlive(BlockedReason.EC2, failure.detail(), failure.message());
-            case Instances found -> listed(name, found);
+        return switch (Whereabouts.of(name)) {
+            case Whereabouts.Moved _ -> new PossiblyAlive(BlockedReason.MOVED, name, name);
+            case Whereabouts.NodeName _ ->
+                new PossiblyAlive(
+                        BlockedReason.NOT_AN_INSTANCE, name, "no node metadata instance-id was seen of " + name);
+            case Whereabouts.Instance _ ->
+                switch (facts.ec2().byId()) {
+                    case AwsFailure failure ->
+                        new PossiblyAlive(BlockedReason.EC2, failure.detail(), failure.message());
+                    case Instances found -> listed(name, found);
+                };
         };
     }
 

@@ -25,16 +25,16 @@ public final class InstanceNames {
         return byRaftId.getOrDefault(raftId, Set.of());
     }
 
-    public void add(String raftId, String name) {
-        if (!raftId.isEmpty() && !name.isEmpty()) {
-            byRaftId.computeIfAbsent(raftId, _ -> new HashSet<>()).add(name);
+    public void add(String raftId, Whereabouts place) {
+        if (!raftId.isEmpty() && !place.entry().isEmpty()) {
+            byRaftId.computeIfAbsent(raftId, _ -> new HashSet<>()).add(place.entry());
         }
     }
 
     /// Records the instance that a server runs on now, which replaces any entry for an unknown instance.
     void locate(String raftId, String name) {
         removeIf(raftId, earlier -> !InstanceId.isOne(earlier));
-        add(raftId, name);
+        add(raftId, Whereabouts.of(name));
     }
 
     void removeIf(String raftId, Predicate<String> condition) {

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out which instance each server runs on, for the ledger. Gossip has no node metadata, so the sources are, in
 /// this order: the server's own answer, the catalog, a node name that is an instance id.
+///
+/// The invariant of a recovery: a server counts as dead only if EC2 has proven every instance terminated that it may
+/// run on. So its [Whereabouts] never lose an instance that it was seen on. A sign that it may run elsewhere is
+/// recorded as [Whereabouts.Moved], which no proof fits. Only news of the server's present instance removes that.
 public final class ServerInstances {
-
-    /// The ledger's entry for a server that may have moved: its node name and its address in gossip.
-    private static final Pattern MOVE = Pattern.compile(" at [\\p{XDigit}.:]++$");
 
     /// A server under one node name.
     private record Node(String raftId, String name) {}
@@ -41,11 +41,6 @@ public final class ServerInstances {
         memory.lastSeen().forEach(this::remember);
     }
 
-    /// Whether one of the ledger's [names][RecoveryLedger#names] records a move.
-    public static boolean isMove(String name) {
-        return MOVE.matcher(name).find();
-    }
-
     /// Returns the ledger with what this round shows.
     ///
     /// @param reports of the agents that were asked, the local agent's among them
@@ -63,8 +58,7 @@ public final class ServerInstances {
             if (answers.from(member).isEmpty()) {
                 confirmed = wasConfirmed(member);
                 if (mayHaveMoved(member, names.of(raftId), ledger)) {
-                    // This is no instance id, so nothing proves the server dead until its new instance is known.
-                    names.add(raftId, member.name() + " at " + member.address());
+                    names.add(raftId, new Whereabouts.Moved(member.name(), member.address()));
                     confirmed = false;
                 }
                 if (!confirmed || !InstanceNames.areInstances(names.of(raftId))) {
@@ -90,7 +84,7 @@ public final class ServerInstances {
         }
         boolean isNewInstanceId = InstanceId.isOne(member.name()) && lastSighting(member) == null;
         if (names.of(raftId).isEmpty() || isNewInstanceId) {
-            names.add(raftId, member.name());
+            names.add(raftId, Whereabouts.of(member.name()));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The operator's latest decision about an outage: the file `launcher/report`.
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param decidesAt the end of the confirmation time; empty once there is a decision
 /// @param plan its hash, if the decision is a plan
 /// @param excessLoss the plan's possible loss as `--accept-loss` takes it, if that is above the limit
+/// @param obstacle why the recovery is blocked, if it is
 /// @param text the decision, in words for the user
 public record OutageReport(
         Instant at,
@@ -27,15 +29,16 @@ public record OutageReport(
         Optional<Instant> decidesAt,
         Optional<String> plan,
         Optional<String> excessLoss,
+        Optional<BlockedReason> obstacle,
         String text) {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{12}");
 
-    /// Earlier releases wrote text: the time, perhaps a line `leaderless SINCE [DECIDES]`, and the decision.
-    private static final Pattern EARLIER_FORMAT = Pattern.compile(
+    /// Formats 1 and 2 have text: the time, perhaps a line `leaderless SINCE [DECIDES]`, and the decision.
+    private static final Pattern TEXT_FORMAT = Pattern.compile(
             "(?<at>\\S+)(?:\nleaderless (?<since>\\S+)(?: (?<decides>\\S+))?)?\n?(?<text>.*)", Pattern.DOTALL);
 
-    private static final Pattern EARLIER_PLAN = Pattern.compile("By hand: consul-launcher recovery apply (\\S{12})");
+    private static final Pattern PLAN_IN_TEXT = Pattern.compile("By hand: consul-launcher recovery apply (\\S{12})");
 
     /// The obstacles that come and go without a person, as while ECS replaces the task of a new server.
     private static final List<BlockedReason> TEMPORARY = List.of(
@@ -53,7 +56,7 @@ public record OutageReport(
         }
         try {
             String text = content.get();
-            return Optional.of(text.startsWith("{") ? fromJson(Json.parse(text)) : fromEarlierRelease(text));
+            return Optional.of(text.startsWith("{") ? fromJson(Json.parse(text)) : fromText(text));
         } catch (JsonException | DateTimeException e) {
             throw new IOException(files.path(LauncherFiles.REPORT) + " is damaged", e);
         }
@@ -61,7 +64,12 @@ public record OutageReport(
 
     /// Whether the recovery lacks only an answer of an agent or of EC2, so that a plan may come back by itself.
     public boolean awaitsAnswer() {
-        return plan.isEmpty() && TEMPORARY.stream().anyMatch(reason -> reason.isNamedIn(text));
+        return obstacle.filter(TEMPORARY::contains).isPresent();
+    }
+
+    /// Whether the text ends with a step for the user.
+    public boolean hasStep() {
+        return obstacle.filter(reason -> !reason.nextStep().isEmpty()).isPresent();
     }
 
     void write(LauncherFiles files) throws IOException {
@@ -70,6 +78,7 @@ public record OutageReport(
         decidesAt.ifPresent(time -> json.put("decidesAt", time.toString()));
         plan.ifPresent(hash -> json.put("plan", hash));
         excessLoss.ifPresent(loss -> json.put("excessLoss", loss));
+        obstacle.ifPresent(reason -> json.put("obstacle", reason.name()));
         json.put("text", text);
         files.write(LauncherFiles.REPORT, json + "\n");
     }
@@ -81,15 +90,18 @@ public record OutageReport(
                 time(json.path("decidesAt").textValue()),
                 json.optional("plan").map(JsonNode::asText),
                 json.optional("excessLoss").map(JsonNode::asText),
+                Stream.of(BlockedReason.values())
+                        .filter(it -> it.name().equals(json.path("obstacle").asText()))
+                        .findFirst(),
                 Json.text(json, "text"));
     }
 
-    private static OutageReport fromEarlierRelease(String content) {
-        Matcher parts = EARLIER_FORMAT.matcher(content);
+    private static OutageReport fromText(String content) {
+        Matcher parts = TEXT_FORMAT.matcher(content);
         if (!parts.matches()) {
             throw new DateTimeException("it doesn't begin with a time");
         }
-        Optional<String> plan = EARLIER_PLAN
+        Optional<String> plan = PLAN_IN_TEXT
                 .matcher(content)
                 .results()
                 .map(match -> match.group(1))
@@ -99,6 +111,7 @@ public record OutageReport(
                 time(parts.group("since")),
                 time(parts.group("decides")),
                 plan,
+                Optional.empty(),
                 Optional.empty(),
                 parts.group("text"));
     }

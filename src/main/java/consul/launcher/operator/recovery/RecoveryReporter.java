@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reports a recovery to the user: in the log, the audit log, and the files that `consul-launcher recovery` reads. A
@@ -73,7 +74,13 @@ public final class RecoveryReporter {
         logged = "";
         reported = null;
         write(new OutageReport(
-                context.now(), leaderlessSince, Optional.of(decidesAt), Optional.empty(), Optional.empty(), ""));
+                context.now(),
+                leaderlessSince,
+                Optional.of(decidesAt),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                ""));
     }
 
     void endOutage() throws IOException {
@@ -143,7 +150,10 @@ public final class RecoveryReporter {
             hash = Optional.of(plan.hash());
             excessLoss = plan.excessLoss();
         }
-        write(new OutageReport(context.now(), leaderlessSince, Optional.empty(), hash, excessLoss, text.strip()));
+        Optional<BlockedReason> obstacle =
+                Stream.of(BlockedReason.values()).filter(decision::isBlockedBy).findFirst();
+        write(new OutageReport(
+                context.now(), leaderlessSince, Optional.empty(), hash, excessLoss, obstacle, text.strip()));
     }
 
     void failure(BlockedReason reason, String subject, Throwable e) {

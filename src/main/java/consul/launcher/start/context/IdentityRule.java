@@ -137,7 +137,7 @@ public record IdentityRule(
     }
 
     /// A member that returns at another address can lose serf's name conflict, which ends its gossip.
-    /// A client that doesn't leave risks that at each handover, since 0.6.0 advertises IPv4.
+    /// A client that doesn't leave may still be a member at its IPv4 address, even if its data doesn't show that.
     private Optional<String> reasonForIpv4(Identity withIpv4, String ipv6) {
         String ipv4 = withIpv4.address().orElseThrow().value();
         List<String> names = new ArrayList<>(List.of(nameWithoutMetadata()));

@@ -7,10 +7,13 @@ import java.util.Map;
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
 /// @param gap what a protection that is on still lets through, in a few words; an empty string if nothing
-public record ProtectionState(Kind kind, String text, String gap) {
+/// @param isLate whether it is unknown only because a request timed out
+public record ProtectionState(Kind kind, String text, String gap, boolean isLate) {
+
+    public static final ProtectionState LATE = new ProtectionState(Kind.UNKNOWN, "no answer in time", "", true);
 
     public ProtectionState(Kind kind, String text) {
-        this(kind, text, "");
+        this(kind, text, "", false);
     }
 
     public enum Kind {
@@ -38,7 +41,7 @@ public record ProtectionState(Kind kind, String text, String gap) {
     }
 
     static ProtectionState partlyOn(String how, String gap) {
-        return new ProtectionState(Kind.ON, how, gap);
+        return new ProtectionState(Kind.ON, how, gap, false);
     }
 
     static ProtectionState off(String why) {
@@ -49,7 +52,7 @@ public record ProtectionState(Kind kind, String text, String gap) {
         return new ProtectionState(Kind.NOT_WORKING, causeAndRemedy);
     }
 
-    static ProtectionState unknown(String why) {
+    public static ProtectionState unknown(String why) {
         return new ProtectionState(Kind.UNKNOWN, why);
     }
 
@@ -73,7 +76,7 @@ public record ProtectionState(Kind kind, String text, String gap) {
 
     /// With the mode `advise` explained. Scripts get the bare word.
     public ProtectionState explained() {
-        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"), gap);
+        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"), gap, isLate);
     }
 
     /// One line for each state, with its name.

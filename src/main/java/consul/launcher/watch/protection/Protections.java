@@ -33,10 +33,10 @@ public record Protections(Map<Protection, ProtectionState> states) {
 
     /// Marks a protection as unknown because its prerequisite couldn't be checked. A protection that is off or not
     /// working keeps that state.
-    public Protections withUnknown(Protection protection, String why) {
+    public Protections withUnknown(Protection protection, ProtectionState unknown) {
         Map<Protection, ProtectionState> changed = new EnumMap<>(states);
         if (of(protection).isOn()) {
-            changed.put(protection, ProtectionState.unknown(why));
+            changed.put(protection, unknown);
         }
         return new Protections(changed);
     }

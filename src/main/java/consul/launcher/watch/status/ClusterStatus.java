@@ -42,9 +42,6 @@ public record ClusterStatus(
         Optional<String> otherCluster,
         Optional<MissingVoters> missingVoters) {
 
-    /// The reason given for a protection that is unknown because its request timed out.
-    public static final String LATE = "no answer in time";
-
     private static final String ASK_RECOVERY =
             "run 'consul-launcher doctor' here, then 'consul-launcher recovery status' on a server";
     private static final String ASK_DOCTOR = "run 'consul-launcher doctor' on that server";
@@ -52,8 +49,7 @@ public record ClusterStatus(
     private static final String DONT_RESTORE =
             "don't restore by hand. If this lasts, run 'consul-launcher recovery status' on the leader";
 
-    /// The thresholds of the templates' alarms.
-
+    /// The threshold of the templates' alarm.
     private static final int FULL_DISK_PERCENT = 85;
 
     /// The levels of monitoring plugins, from best to worst.
@@ -104,7 +100,7 @@ public record ClusterStatus(
     }
 
     private boolean isLate(Protection protection) {
-        return protections.of(protection).text().equals(LATE);
+        return protections.of(protection).isLate();
     }
 
     /// Empty if the agent hasn't answered.

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.CommandLine;
+import consul.launcher.common.json.Json;
 import consul.launcher.host.container.DataDirectoryLock;
+import consul.launcher.operator.evidence.BlockedReason;
 import consul.launcher.operator.recovery.ApplyProgress;
 import consul.launcher.operator.recovery.ApplyProgress.Stage;
 import consul.launcher.start.context.LaunchException;
@@ -186,7 +189,7 @@ final class RecoveryCommandTest {
 
     @Test
     void waitsForTheNamedPlanWhileAnInstanceIsSilent() throws IOException {
-        report(SILENT);
+        reportSilence();
         meanwhile(() -> {
             if (out.has(WAITING)) {
                 plan();
@@ -207,7 +210,7 @@ final class RecoveryCommandTest {
                 plan();
                 answerOrder(Stage.VERIFIED);
             } else if (Files.exists(order())) {
-                report(SILENT);
+                reportSilence();
                 answerOrder(Stage.FAILED);
             }
         });
@@ -218,7 +221,7 @@ final class RecoveryCommandTest {
 
     @Test
     void appliesNoOtherPlanThanTheOneThatItWaitedFor() throws IOException {
-        report(SILENT);
+        reportSilence();
         meanwhile(() -> {
             if (out.has(WAITING)) {
                 plan();
@@ -232,7 +235,7 @@ final class RecoveryCommandTest {
 
     @Test
     void givesUpIfTheInstanceStaysSilent() throws IOException {
-        report(SILENT);
+        reportSilence();
         line.clock = () -> Instant.EPOCH.plusSeconds(seconds.addAndGet(60));
 
         assertEquals(1, run("", "apply --yes " + HASH));
@@ -243,7 +246,7 @@ final class RecoveryCommandTest {
 
     @Test
     void waitsNeitherForAnUnnamedPlanNorForWhatNeedsAPerson() throws IOException {
-        report(SILENT);
+        reportSilence();
         assertEquals(1, run("", "apply --yes"));
 
         report("recovery blocked: there is a raft/peers.json that the launcher did not write");
@@ -272,6 +275,12 @@ final class RecoveryCommandTest {
 
     private void report(String decision) throws IOException {
         Files.writeString(data.resolve("launcher/report"), "2026-11-22T12:00:00Z\n" + decision + "\n");
+    }
+
+    private void reportSilence() throws IOException {
+        ObjectNode report = Json.newObject().put("at", "2026-11-22T12:00:00Z");
+        report.put("obstacle", BlockedReason.NO_ANSWER.name()).put("text", SILENT);
+        Files.writeString(data.resolve("launcher/report"), report.toString());
     }
 
     private Path order() {

@@ -110,9 +110,9 @@ class RecoveryLedgerTest {
     @Test
     void learnsEveryNameOfARaftId() {
         InstanceNames names = new InstanceNames(RecoveryLedger.EMPTY);
-        names.add("id-a", "i-0000000a");
-        names.add("id-a", "i-0000000d");
-        names.add("", "x");
+        names.add("id-a", Whereabouts.of("i-0000000a"));
+        names.add("id-a", Whereabouts.of("i-0000000d"));
+        names.add("", Whereabouts.of("x"));
         RecoveryLedger ledger = names.putInto(RecoveryLedger.EMPTY);
         assertEquals(Map.of("id-a", Set.of("i-0000000a", "i-0000000d")), ledger.names());
     }

@@ -24,6 +24,7 @@ import consul.launcher.operator.ledger.DeathProof;
 import consul.launcher.operator.ledger.InstanceNames;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.operator.ledger.RecoveryLedger.ObservationSpan;
+import consul.launcher.operator.ledger.Whereabouts;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.testkit.AgentReports;
 import java.time.Duration;
@@ -208,7 +209,7 @@ public final class Scene {
     Scene member(String letter, Member member) {
         members.put(letter, member);
         InstanceNames names = new InstanceNames(ledger);
-        names.add(member.id().orElseThrow(), member.name());
+        names.add(member.id().orElseThrow(), Whereabouts.of(member.name()));
         ledger = names.putInto(ledger);
         return this;
     }
@@ -226,7 +227,7 @@ public final class Scene {
     /// A server that gossip has shown alive after its instance was terminated.
     Scene mayHaveMoved(String letter) {
         var names = new InstanceNames(ledger);
-        names.add(id(letter), instance(letter) + " at " + Member.host(address(letter)));
+        names.add(id(letter), new Whereabouts.Moved(instance(letter), Member.host(address(letter))));
         ledger = names.putInto(ledger);
         return this;
     }

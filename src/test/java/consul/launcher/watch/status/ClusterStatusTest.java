@@ -82,7 +82,7 @@ final class ClusterStatusTest {
         assertEquals(
                 List.of("no answer in time about the recovery, which shows no failure, so ask again with a longer"
                         + " --timeout, or on another server"),
-                textsOf("abc", new ProtectionState(ProtectionState.Kind.UNKNOWN, ClusterStatus.LATE)));
+                textsOf("abc", ProtectionState.LATE));
     }
 
     @Test
