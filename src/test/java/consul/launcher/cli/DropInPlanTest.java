@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.common.settings.Settings;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.testkit.Unchecked;
@@ -233,16 +232,5 @@ final class DropInPlanTest {
         write("config/tokens.json", "{\"acl\": {\"tokens\": {\"agent\": \"\"}}}");
 
         assertWarns("is empty, which undoes", plan(0, "agent"));
-    }
-
-    @Test
-    void readsWordsThatEachHaveASlashAsSeveralKeyPrefixes() {
-        launcher.variables.put("CONSUL_ACL_DEFAULT_KV_READ", "config/application config/orders, my app/");
-
-        Settings settings = launcher.context(home, home, "").settings();
-
-        assertEquals(
-                List.of("config/application", "config/orders", "my app/"),
-                settings.security().readablePrefixes());
     }
 }

@@ -18,6 +18,7 @@ import consul.launcher.testkit.Generated;
 import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,17 +132,13 @@ final class SecureSettingsTest {
             my app/                   | my app/
             "my app/"                 | my app/
             [my app/, config/]        | my app/,config/
-            config/ my  app/          | config/,my  app/
-            config/;app/              | config/,app/
-            config/; app/;            | config/,app/
-            a;b/                      | a;b/
-            config/ flags/            | config/,flags/
-            "config/ flags/"          | config/,flags/
+            config/my app/keys/       | config/my app/keys/
+            my,app                    | my,app
+            ["it's;a/"]               | it's;a/
             config , flags,           | config,flags
             ^config\nflags^           | config,flags
             'my app',"config" flags   | my app,config,flags
             ["my app", "config"]      | my app,config
-            config "my app"           | config,my app
             config # of all           | config
             """)
     void grantsThePrefixesThatWereTypedAndListsThem(String typed, String prefixes) {
@@ -155,16 +152,16 @@ final class SecureSettingsTest {
         assertTrue(notes.stream().anyMatch(note -> note.endsWith(listed)), notes::toString);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"config flags/", "config;app/"})
-    void warnsOfOnePrefixThatMayBeMeantAsTwo(String typed) {
+    @Test
+    void warnsOfOnePrefixThatMayBeMeantAsTwo() {
+        String typed = "config flags/";
         variables.put("CONSUL_ACL_DEFAULT_KV_READ", typed);
 
         plan().starts().says("'" + typed + "'", "one prefix");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"my app", "config/a b", "team #1/"})
+    @ValueSource(strings = {"my app", "config/a b", "team #1/", "config/ flags/", "config/a config/b", "config/;app/"})
     void refusesPrefixesWhoseEndIsUnclear(String typed) {
         variables.put("CONSUL_ACL_DEFAULT_KV_READ", typed);
 
@@ -264,13 +261,17 @@ final class SecureSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"escaped", "escaped twice", "in a list", "Base64 behind a comment", "escaped Base64"})
-    void readsPemTextHoweverAStoreHasWrappedIt(String wrapping) {
-        List<Object> clean = plan().ofFiles();
-
+    @CsvSource({
+        "escaped,                 has escapes other than",
+        "escaped twice,           has escapes other than",
+        "in a list,               has escapes other than",
+        "Base64 behind a comment, has no line BEGIN",
+        "escaped Base64,          'no PEM text, but its Base64'"
+    })
+    void namesHowAStoreHasWrappedPemText(String wrapping, String message) {
         variables.replaceAll((name, text) -> name.startsWith("CONSUL_TLS") ? wrapped(text, wrapping) : text);
 
-        assertEquals(clean, plan().starts().ofFiles());
+        plan().isRefused().says("CONSUL_TLS_CA", message);
     }
 
     private static String wrapped(String text, String wrapping) {
@@ -339,13 +340,14 @@ final class SecureSettingsTest {
         assertEquals(1, Pem.certificates(retired + current, "a file").size());
     }
 
-    @Test
-    void readsPemTextInBase64() {
-        List<Object> clean = plan().ofFiles();
-        variables.compute(
-                "CONSUL_TLS_CA",
-                (_, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
-        assertEquals(clean, plan().starts().ofFiles());
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void namesUtf16WithoutAByteOrderMark(String encoding) throws IOException {
+        Path file =
+                Files.writeString(home.resolve("ca.pem"), variables.remove("CONSUL_TLS_CA"), Charset.forName(encoding));
+        variables.put("CONSUL_TLS_CA_FILE", file.toString());
+
+        plan().isRefused().says("CONSUL_TLS_CA_FILE", "UTF-16 without a byte-order mark", "save it as UTF-8");
     }
 
     @ParameterizedTest

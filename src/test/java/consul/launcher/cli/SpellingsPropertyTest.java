@@ -37,8 +37,9 @@ final class SpellingsPropertyTest {
 
     private static final List<String> BLANKS = List.of("", "", " ", "\t", "\r", "\r\n", "\u00a0", "\u200b", "\ufeff");
     private static final List<String> QUOTES = List.of("", "\"", "'");
-    private static final List<String> SEPARATORS = List.of(" ", ",", ", ", "\r\n", "\t", "\u00a0");
-    private static final List<String> ENCODINGS = List.of("UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM");
+    private static final List<String> BREAKS = List.of(",", ", ", "\r\n");
+    private static final List<String> BREAKS_AND_SPACES = List.of(" ", ",", ", ", "\r\n", "\t", "\u00a0");
+    private static final List<String> ENCODINGS = List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM");
 
     /// `§` stands for the clean text.
     private static final List<String> MISTAKES = List.of(
@@ -195,7 +196,9 @@ final class SpellingsPropertyTest {
             return text;
         }
         if (random.nextBoolean()) {
-            return String.join(pick(SEPARATORS, random), entries);
+            // A key may have spaces.
+            boolean takesSpaces = !variable.equals(Variables.CONSUL_ACL_DEFAULT_KV_READ);
+            return String.join(pick(takesSpaces ? BREAKS_AND_SPACES : BREAKS, random), entries);
         }
         String quote = pick(QUOTES, random);
         String comma = pick(List.of(",", ", ", ",\n  "), random);

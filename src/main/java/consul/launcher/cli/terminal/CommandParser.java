@@ -6,11 +6,9 @@ import consul.launcher.start.context.LauncherContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.Help;
@@ -51,13 +49,8 @@ public final class CommandParser {
     public static int run(LauncherContext context, Object command, List<String> words) {
         CommandLine parser = of(command);
         parser.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
-        List<String> ordered =
-                withSubcommandFirst(words, parser.getSubcommands().keySet());
-        if (words.equals(List.of("help"))) {
-            ordered = List.of("--help");
-        }
         try {
-            ParseResult parsed = parser.parseArgs(ordered.toArray(String[]::new));
+            ParseResult parsed = parser.parseArgs(words.toArray(String[]::new));
             if (parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
                 fitHelp(parser, Terminal.of(context));
             }
@@ -115,18 +108,6 @@ public final class CommandParser {
                 .usageHelp(true)
                 .description("Print this help.")
                 .build());
-    }
-
-    /// Turns `--json list` into `list --json`. picocli expects a subcommand's options behind its name.
-    private static List<String> withSubcommandFirst(List<String> words, Set<String> subcommands) {
-        List<String> ordered = new ArrayList<>(words);
-        String name =
-                words.stream().filter(word -> !word.startsWith("-")).findFirst().orElse("");
-        if (subcommands.contains(name)) {
-            ordered.remove(name);
-            ordered.addFirst(name);
-        }
-        return ordered;
     }
 
     private static String describe(ParameterException error) {

@@ -3,7 +3,6 @@ package consul.launcher.common.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -30,11 +29,6 @@ public final class Json {
             factory(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS));
     private static final JsonMapper TREES = JsonMapper.builder(PARSERS)
             .disable(JsonNodeFeature.READ_NULL_PROPERTIES)
-            .build();
-
-    /// Takes line breaks inside a string as they are.
-    private static final JsonFactory STRINGS = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
             .build();
 
     /// Converts a JSON node, such as a list's element, to a value.
@@ -65,16 +59,6 @@ public final class Json {
             JsonNode value = readValue(parser);
             requireEnd(parser, text);
             return value;
-        } catch (IOException e) {
-            throw JsonException.of(e);
-        }
-    }
-
-    /// Resolves the escapes of what stands between a string's quotes.
-    public static String unescape(String text) throws JsonException {
-        try (JsonParser parser = STRINGS.createParser('"' + text + '"')) {
-            parser.nextToken();
-            return parser.getText();
         } catch (IOException e) {
             throw JsonException.of(e);
         }

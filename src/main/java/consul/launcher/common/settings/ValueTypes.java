@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import okhttp3.HttpUrl;
 
 /// The types of the [Variables].
 final class ValueTypes {
@@ -54,7 +55,7 @@ final class ValueTypes {
     static final ValueType<SnapshotSettings.Location> SNAPSHOT_LOCATION =
             ValueType.of("a URL", "file:///backup", SnapshotSettings::parseLocation);
     static final ValueType<Proxies.Server> PROXY_URL =
-            new ValueType<>(Syntax.SINGLE, "a URL", "http://127.0.0.1:3128", ProxyParser::parse);
+            new ValueType<>(Syntax.SINGLE, "a URL", "http://127.0.0.1:3128", ValueTypes::proxy);
     static final ValueType<List<String>> HOST_LIST =
             new ValueType<>(Syntax.WORDS, "hosts, separated by commas", "a.example,b.example", ValueTypes::hosts);
 
@@ -157,6 +158,7 @@ final class ValueTypes {
     }
 
     /// The base of an HTTP API: a URL with a host and nothing behind its path. Slashes at its end are dropped.
+    /// [HttpUrl] is too lenient here: it takes `latest` for the host of `http:///latest`.
     private static Optional<URI> baseUrl(String text) {
         try {
             URI url = new URI(text.replaceFirst("(?<!/)/++$", ""));
@@ -180,6 +182,21 @@ final class ValueTypes {
             return false;
         }
         return url.getRawUserInfo() == null && url.getRawQuery() == null && url.getRawFragment() == null;
+    }
+
+    /// Reads `[http://][user:password@]host[:port]`. No problem quotes it, since it may have a password.
+    private static Reading<Proxies.Server> proxy(Variable<?> source, String text) {
+        HttpUrl url = HttpUrl.parse(text.contains("://") ? text : "http://" + text);
+        if (url == null
+                || url.isHttps()
+                || !url.encodedPath().equals("/")
+                || url.query() != null
+                || url.fragment() != null) {
+            return Reading.refused(source.problem("is no proxy that can be used"));
+        }
+        var login =
+                Optional.of(new Proxies.Login(url.username(), url.password())).filter(_ -> text.contains("@"));
+        return Reading.of(new Proxies.Server(source.name(), url.host(), url.port(), login));
     }
 
     private static String lowerCase(String text) {

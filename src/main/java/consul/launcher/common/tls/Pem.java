@@ -29,6 +29,8 @@ public final class Pem {
     /// Four times the size of a bundle of all public CAs. Keeps a wrong path from filling the launcher's small heap.
     private static final int LARGEST = 2 << 20;
 
+    static final String BEGIN_IN_BASE64 = "LS0tLS1";
+
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 4;
     private static final byte[] VERSION = {2, 1, 0};
@@ -169,7 +171,7 @@ public final class Pem {
         if (text.contains("-\0-\0-\0")) {
             return "it is saved as UTF-16, not as UTF-8";
         }
-        if (text.startsWith("LS0tLS1")) {
+        if (text.startsWith(BEGIN_IN_BASE64)) {
             return "the whole file is encoded in base64";
         }
         if (text.contains(label + "-----")) {

@@ -3,7 +3,6 @@ package consul.launcher.common.variable;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.variable.ValueType.Syntax;
-import java.nio.charset.StandardCharsets;
 
 /// Removes what editors, environment files and secret stores put around a value. Every variable and every `_FILE` file
 /// passes through here. Anything that may be part of the value is kept, and [Typo] reports it.
@@ -19,27 +18,6 @@ public final class Cleaning {
             case DOCUMENT -> unquotedDocument(text);
             case WORDS -> ListCleaning.of(text);
         };
-    }
-
-    /// A file's text. Windows tools write UTF-16, with or without a byte-order mark.
-    static String decode(byte[] bytes) {
-        if (bytes.length < 2) {
-            return new String(bytes, StandardCharsets.UTF_8);
-        }
-        // A secret is ASCII, so in UTF-16 every second byte is zero. A NUL that only ends the text doesn't count.
-        int evenZeros = 0;
-        int oddZeros = 0;
-        for (int i = 0; i + 1 < bytes.length; i += 2) {
-            evenZeros += bytes[i] == 0 ? 1 : 0;
-            oddZeros += bytes[i + 1] == 0 ? 1 : 0;
-        }
-        if (bytes[0] == (byte) 0xff || oddZeros > evenZeros + 1) {
-            return new String(bytes, StandardCharsets.UTF_16LE);
-        }
-        if (bytes[0] == (byte) 0xfe || evenZeros > oddZeros + 1) {
-            return new String(bytes, StandardCharsets.UTF_16BE);
-        }
-        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /// Unlike [String#strip], also removes no-break spaces, zero-width characters and byte-order marks.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import okhttp3.ResponseBody;
 
 /// Reads a secret from the file that a `_FILE` variable names, as ECS and Docker mount it.
 public final class SecretFiles {
@@ -32,8 +33,13 @@ public final class SecretFiles {
             if (Files.size(file) > (isDocument ? MAX_DOCUMENT_BYTES : MAX_BYTES)) {
                 return refused(source, shown + " is longer than any secret", "name another file");
             }
-            String text = Cleaning.of(
-                    Cleaning.decode(Files.readAllBytes(file)), variable.type().syntax());
+            // okhttp honours a byte-order mark, which Windows tools put before UTF-16.
+            String content = ResponseBody.create(Files.readAllBytes(file), null).string();
+            if (content.indexOf('\0') >= 0) {
+                return refused(
+                        source, shown + " has NUL bytes, as UTF-16 without a byte-order mark does", "save it as UTF-8");
+            }
+            String text = Cleaning.of(content, variable.type().syntax());
             if (text.isEmpty()) {
                 return refused(source, shown + " is empty", "put the secret there");
             }

@@ -39,10 +39,9 @@ public record ListeningSockets(List<InetSocketAddress> sockets) {
             if (!files.isEmpty()) {
                 rows.removeIf(row -> !files.contains("socket:[" + row.inode() + "]"));
             } else {
+                String ids = KernelFile.field(process.resolve("status"), "Uid:").orElse("");
                 // The last of the four ids is the one that owns sockets.
-                String uid = KernelFile.field(process.resolve("status"), "Uid:")
-                        .orElse("")
-                        .replaceFirst(".*\t", "");
+                String uid = ids.substring(ids.lastIndexOf('\t') + 1);
                 rows.removeIf(row -> !row.uid().equals(uid));
             }
             return new ListeningSockets(rows.stream().map(Row::address).toList());

@@ -11,8 +11,8 @@ import okio.ForwardingSource;
 import okio.Okio;
 import okio.Source;
 
-/// The tar format, as far as Consul's snapshots use it: a few plain files with short names. Commons Compress
-/// would add itself and three more libraries to the image for this one header.
+/// The tar format, as far as Consul's snapshots use it: a few plain files with short names. Commons Compress reads a
+/// header's long name into memory without a limit, so an archive of 200 KB would fill the operator's heap.
 public final class Tar {
 
     private static final int BLOCK = 512;

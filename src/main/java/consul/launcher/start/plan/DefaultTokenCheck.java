@@ -53,7 +53,7 @@ record DefaultTokenCheck(SecuritySettings security, ConfiguredAgent agent, Diagn
         }
         for (String prefix : prefixes) {
             boolean isQuoted = typed.contains('"' + prefix + '"') || typed.contains("'" + prefix + "'");
-            if (!isQuoted && (prefix.contains(" ") || prefix.contains(";"))) {
+            if (!isQuoted && prefix.contains(" ")) {
                 diagnostics.warn(CONSUL_ACL_DEFAULT_KV_READ + " has '" + prefix
                         + "', which is read as one prefix: put commas between several, or quotes around one");
             }

@@ -38,12 +38,10 @@ final class CommandParserTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             snapshot list --json            | 0  | [ ]
-            snapshot --json list            | 0  | [ ]
+            snapshot --json list            | 64 | unknown argument '--json'
             snapshot list -json             | 0  | [ ]
             snapshot inspect                | 1  | there is no snapshot: take one
             snapshot inspect x --json       | 1  | there is no snapshot x:
-            snapshot --yes restore latest   | 1  | no answer from unix:
-            recovery --yes apply abc        | 1  | there is no data directory
             recovery apply abc -yes         | 1  | there is no data directory
             ready -voter                    | 1  | not ready: no answer
             wait --timeout=1ms              | 1  | not ready after 0 s
@@ -53,7 +51,6 @@ final class CommandParserTest {
             help plan                       | 0  | usage: consul-launcher plan [ARGS…] [--json]
             snapshot                        | 64 | usage: consul-launcher snapshot
             snapshot save --json            | 64 | unknown argument '--json'
-            snapshot --yes list             | 64 | unknown argument '--yes'
             wait --timeout 0                | 64 | give a time above 0
             wait app                        | 64 | unknown argument 'app'
             wait --                         | 64 | usage: consul-launcher wait
@@ -61,7 +58,6 @@ final class CommandParserTest {
             recover                         | 64 | did you mean 'recovery'?
             snapshot list -json=1           | 0  | [ ]
             snapshot list -json=f           | 0  | there is no snapshot
-            snapshot help                   | 0  | usage: consul-launcher snapshot
             wait -timeout 1h -timeout 1ms   | 1  | not ready after 0 s
             wait -timeout soon              | 64 | timeout': 'soon': give a time
             ready -http-addr=a:1            | 64 | set CONSUL_HTTP_ADDR

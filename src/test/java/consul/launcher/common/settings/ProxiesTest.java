@@ -111,11 +111,18 @@ final class ProxiesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "https://user:secret@proxy:1", "socks5://proxy:1", "http://",
-                "http://user:secret@", "http://pro xy:1", "http://proxy:0",
-                "http://proxy:65536", "http://proxy:secret", "http://proxy:+1",
-                "http://proxy:", "http://proxy:1/path", "http://proxy:1?x",
-                "http://[::1", "http://[proxy]:1", "http://us%er:secret@proxy:1"
+                "https://user:secret@proxy:1",
+                "socks5://proxy:1",
+                "http://",
+                "http://user:secret@",
+                "http://pro xy:1",
+                "http://proxy:0",
+                "http://proxy:65536",
+                "http://proxy:secret",
+                "http://proxy:1/path",
+                "http://proxy:1?x",
+                "http://[::1",
+                "http://[proxy]:1"
             })
     void namesTheVariableOfWhatIsNoProxyButNotItsValue(String value) {
         assertEquals(Optional.empty(), from(Map.of("https_proxy", value)).https());

@@ -88,11 +88,11 @@ final class SecuritySettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             config/,web/     | [config/, web/]
-            config/ web/     | [config/, web/]
+            config/ web/     | []
             config/,,web/,   | [config/, web/]
             my app/          | [my app/]
-            web/ "my app"    | [web/, my app]
-            a;b/             | [a;b/]
+            web/, "my app"   | [web/, my app]
+            a;b/             | []
             my app           | []
             web/,/config     | []
             config/*         | []

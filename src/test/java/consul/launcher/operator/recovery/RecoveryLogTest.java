@@ -33,6 +33,7 @@ final class RecoveryLogTest {
         assertTrue(it.pollUntil(launcher, () -> it.said.has("no recovery yet: EC2")), it.said::toString);
 
         assertTrue(OutageReport.read(it.files).orElseThrow().awaitsAnswer());
+        assertFalse(OutageReport.read(it.files).orElseThrow().hasStep());
     }
 
     @Test
