@@ -9,7 +9,7 @@ import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Variables;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.duty.ApiFeature;
 import consul.launcher.watch.health.AgentObservation;
@@ -41,7 +41,7 @@ final class AgentAccessPoll {
     private final ConsulClient agent;
     private final Consumer<Observation> observations;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
+    private final Backoff backoff = Backoff.afterDenials();
 
     private int foreignAnswers;
     private Phase phase;
@@ -81,7 +81,7 @@ final class AgentAccessPoll {
             checkRules(self instanceof ApiAnswer.Ok(AgentSelf known) ? known.nodeName() : "");
         }
         if (phase != Phase.DONE) {
-            backoff.denied(now);
+            backoff.failed(now);
         }
     }
 

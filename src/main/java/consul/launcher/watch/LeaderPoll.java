@@ -5,9 +5,11 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.duty.DutyProfile;
 import consul.launcher.watch.health.AgentObservation;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -20,24 +22,26 @@ final class LeaderPoll {
     private static final int POLLS_FOR_CERTIFICATE = 60;
 
     /// Limits how late the launcher notices that a client is ready, if the token may not list members.
-    private static final int MAX_SKIPPED_POLLS = 10;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private static final ApiAnswer<String> NO_LEADER = new ApiAnswer.Ok<>("");
 
     private final DutyProfile profile;
     private final ConsulClient agent;
     private final BooleanSupplier isEnding;
+    private final InstantSource clock;
     private final Log log;
     private final int pollsBeforeWarning;
-    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
+    private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
 
     private int pollsWithoutAnswer;
     private boolean hasEverAnswered;
 
-    LeaderPoll(DutyProfile profile, ConsulClient agent, BooleanSupplier isEnding, Log log) {
+    LeaderPoll(DutyProfile profile, ConsulClient agent, BooleanSupplier isEnding, InstantSource clock, Log log) {
         this.profile = profile;
         this.agent = agent;
         this.isEnding = isEnding;
+        this.clock = clock;
         this.log = log;
         this.pollsBeforeWarning = agent.security().usesAutoEncrypt() ? POLLS_FOR_CERTIFICATE : POLLS_BEFORE_WARNING;
     }
@@ -60,26 +64,31 @@ final class LeaderPoll {
     /// if it sees a server that is alive. It is asked less and less often if ACLs hide the members or no server
     /// answers.
     private ApiAnswer<String> leaderOfUnreadyClient() {
-        if (backoff.skipsPoll()) {
+        if (backoff.isPaused(clock.instant())) {
             return NO_LEADER;
         }
         ApiAnswer<List<Member>> servers = agent.servers();
         if (servers instanceof ApiAnswer.Denied) {
-            backoff.failed();
+            backoff.failed(clock.instant());
             return agent.leader();
         }
         if (servers instanceof ApiAnswer.Refused) {
             return askForLeader();
         }
-        return servers.then(members -> members.stream().anyMatch(Member::isLiveServer) ? askForLeader() : NO_LEADER);
+        if (servers.toOptional().orElse(List.of()).stream().anyMatch(Member::isLiveServer)) {
+            return askForLeader();
+        }
+        backoff.reset();
+        return servers.then(_ -> NO_LEADER);
     }
 
     private ApiAnswer<String> askForLeader() {
         ApiAnswer<String> leader = agent.leaderOrRefusal();
-        if (leader instanceof ApiAnswer.Refused<String> refused && refused.status() == 500) {
-            backoff.failed();
+        if (leader.isRefusedWith(500)) {
+            backoff.failed(clock.instant());
             return NO_LEADER;
         }
+        backoff.reset();
         return leader;
     }
 

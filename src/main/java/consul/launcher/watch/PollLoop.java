@@ -93,7 +93,7 @@ final class PollLoop {
         this.isEnding = isEnding;
         this.lastSnapshot = lastSnapshot;
         this.failures = log.withoutRepetitions();
-        this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, log);
+        this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, agent.clock(), log);
         this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.restarts = new ClientRestarts(agent.controls().pause(), agent.clock(), log);
         this.healthLoop = new HealthLoop(agent, restarts, isEnding, log);
@@ -102,7 +102,7 @@ final class PollLoop {
         this.access = new AgentAccessPoll(
                 agent.reporting().features(), client, agent.reporting().observations(), log);
         this.tokens = new TokenPoll(client, agent.reporting().observations(), log);
-        this.snapshotService = new SnapshotServicePoll(client);
+        this.snapshotService = new SnapshotServicePoll(client, agent.clock());
         // Each poll has asked for the leader already.
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new AgentStateTracker(agent.profile(), agents, agent.files(), agent.clock(), log);

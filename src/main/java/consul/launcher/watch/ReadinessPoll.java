@@ -5,7 +5,7 @@ import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
@@ -21,7 +21,7 @@ final class ReadinessPoll {
     private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
 
     /// Limits how late the launcher notices that the same leader is reachable again.
-    private static final int MAX_SKIPPED_POLLS = 10;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final WatchedAgent agent;
     private final ReadyFile file;
@@ -30,7 +30,7 @@ final class ReadinessPoll {
     private final Log changes;
     private final Log failures;
 
-    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
+    private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
     private volatile AgentObservation latest = AgentObservation.NONE;
     private ApiAnswer<String> lastRead = AgentObservation.NONE.leader();
     private RestoreService.Lookup restoreLookup = RestoreService.Lookup.NONE;
@@ -151,14 +151,16 @@ final class ReadinessPoll {
     /// Consul logs each failed read as an error, so an unreachable leader is tried less and less often. A skipped poll
     /// returns the previous answer, and so does each poll of an agent that is stopping.
     private ApiAnswer<String> readFromLeader() {
-        if (isEnding.getAsBoolean() || backoff.skipsPoll()) {
+        if (isEnding.getAsBoolean() || backoff.isPaused(agent.clock().instant())) {
             return lastRead;
         }
         long start = System.nanoTime();
         lastRead = agent.client().readFromLeader(Readiness.LEADER_READ_TIMEOUT);
         leaderWasSlow = System.nanoTime() - start >= SLOW_ANSWER.toNanos();
-        if (!Readiness.reachesLeader(lastRead)) {
-            backoff.failed();
+        if (Readiness.reachesLeader(lastRead)) {
+            backoff.reset();
+        } else {
+            backoff.failed(agent.clock().instant());
         }
         return lastRead;
     }

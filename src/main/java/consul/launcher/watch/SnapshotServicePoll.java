@@ -5,7 +5,8 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.api.SnapshotService;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.Backoff;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -18,11 +19,12 @@ final class SnapshotServicePoll {
             "no round of snapshots has ended on this leader: see its log, and 'consul-launcher doctor'";
 
     /// Consul logs each refused request as an error.
-    private static final int MAX_SKIPPED_POLLS = 10;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(40);
 
     private final ConsulClient agent;
+    private final InstantSource clock;
     private final SnapshotService service;
-    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
+    private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
 
     /// True at first, because Consul keeps a registered service across a restart.
     private boolean mayBeRegistered = true;
@@ -30,8 +32,9 @@ final class SnapshotServicePoll {
     /// The start of the leadership for which the service was last registered.
     private Instant registeredFor = Instant.MIN;
 
-    SnapshotServicePoll(ConsulClient agent) {
+    SnapshotServicePoll(ConsulClient agent, InstantSource clock) {
         this.agent = agent;
+        this.clock = clock;
         this.service = new SnapshotService(agent, InstantSource.system());
     }
 
@@ -39,20 +42,21 @@ final class SnapshotServicePoll {
     /// real result.
     void lead(Instant since) {
         mayBeRegistered = true;
-        if (since.equals(registeredFor) || backoff.skipsPoll()) {
+        if (since.equals(registeredFor) || backoff.isPaused(clock.instant())) {
             return;
         }
         if (service.registerWithLatestDueTime(NO_ROUND) instanceof ApiAnswer.Ok) {
             registeredFor = since;
             backoff.reset();
         } else {
-            backoff.failed();
+            backoff.failed(clock.instant());
         }
     }
 
     /// Call at each poll on a follower.
     void follow() {
         registeredFor = Instant.MIN;
+        backoff.reset();
         if (mayBeRegistered) {
             mayBeRegistered = !service.handOver().toOptional().orElse(false);
         }

@@ -65,7 +65,7 @@ final class LeaderPollTest extends WithWatch {
         maxPolls = 40;
         watch(AgentRole.CLIENT);
         Eventually.until("40 polls", () -> pauses.size() == 40);
-        // At the polls 1, 2, 4, 7, 11, 16, 22, 29 and 37.
-        assertEquals(9, asked(LEADER));
+        // At the polls 1, 2, 3, 4, 6, 9, 13, 19, 28 and 38.
+        assertEquals(10, asked(LEADER));
     }
 }

@@ -49,7 +49,7 @@ final class TerminationPollTest extends WithWatch {
         Eventually.until("30 polls", () -> pauses.size() == 30);
 
         // In the end every half minute, so that a Spot notice, two minutes ahead, is seen in time.
-        assertEquals(List.of(1, 2, 4, 7, 11, 16, 22, 29), pollsThatAskEc2());
+        assertEquals(List.of(1, 2, 3, 4, 6, 9, 13, 19, 25), pollsThatAskEc2());
         assertEquals(1, log.count("can't ask EC2 whether this instance is being terminated"));
     }
 

@@ -93,7 +93,7 @@ abstract class WithWatch {
     };
     volatile Instant now = Instant.parse("2026-12-17T12:00:00Z");
 
-    /// The number of polls after which the watch stands still.
+    /// The number of polls after which the watch stands still. With such a number, each pause moves the clock on.
     volatile int maxPolls = Integer.MAX_VALUE;
 
     /// What goes wrong, and where.
@@ -127,6 +127,9 @@ abstract class WithWatch {
                 new NodeIdMark(new LauncherFiles(directory), /* isNewNode= */ false),
                 Duration.ofMinutes(1),
                 pause -> {
+                    if (maxPolls < Integer.MAX_VALUE) {
+                        pass(pause);
+                    }
                     pauses.add(pause);
                     if (pauses.size() == maxPolls) {
                         new CountDownLatch(1).await();

@@ -9,7 +9,7 @@ import consul.launcher.agent.api.CatalogClient.Token;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.host.container.NetworkInterfaces;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -77,7 +77,7 @@ public final class CatalogProbe {
     private final class WithToken {
 
         private final CatalogClient client;
-        private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
+        private final Backoff backoff = Backoff.afterDenials();
 
         /// Of the last observation. The agent's description is large, and is read again only if something differs.
         private Optional<LocalNode> known = Optional.empty();
@@ -94,7 +94,7 @@ public final class CatalogProbe {
             ApiAnswer<CatalogObservation> answer = node.then(this::read).then(this::confirm);
             known = answer.toOptional().map(CatalogObservation::node);
             if (answer instanceof ApiAnswer.Denied) {
-                backoff.denied(clock.instant());
+                backoff.failed(clock.instant());
             } else {
                 backoff.reset();
             }

@@ -6,7 +6,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.common.time.Timed;
 import consul.launcher.watch.duty.AgentState.Servers;
 import consul.launcher.watch.health.AgentObservation;
@@ -35,7 +35,7 @@ final class ServerTracker {
     private final Agents agents;
     private final InstantSource clock;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff(DENIAL_PATIENCE);
+    private final Backoff backoff = Backoff.afterDenials(DENIAL_PATIENCE);
 
     private Timed<Servers> servers;
     private boolean hadLeader;
@@ -90,7 +90,7 @@ final class ServerTracker {
             Set<Member> members = Set.copyOf(listed);
             servers = servers.update(new Servers(true, members, instancesOf(members, seen)), now);
         } else if (answer instanceof ApiAnswer.Denied) {
-            backoff.denied(now);
+            backoff.failed(now);
             servers = servers.update(Servers.UNKNOWN, now);
             if (!seen.hasLeader() && servers.hasLasted(DENIAL_PATIENCE, now)) {
                 log.info("no leader, and the local agent can't be asked for its members: " + answer.describe());

@@ -2,7 +2,7 @@ package consul.launcher.watch.formation;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.common.time.Timed;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public final class FormationPoll {
 
     private final Supplier<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> probe;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
+    private final Backoff backoff = Backoff.afterDenials();
     private Optional<CompletableFuture<ApiAnswer<Optional<FormationFacts>>>> pending = Optional.empty();
     private Timed<Optional<FormationCause>> seen;
     private Instant lastLook;
@@ -59,7 +59,7 @@ public final class FormationPoll {
 
     private void judge(ApiAnswer<Optional<FormationFacts>> answer) {
         if (answer instanceof ApiAnswer.Denied) {
-            backoff.denied(lastLook);
+            backoff.failed(lastLook);
             log.info("no leader yet, and the launcher may not look for the cause: " + FormationProbe.IF_DENIED);
         } else if (answer instanceof ApiAnswer.Ok(Optional<FormationFacts> facts)) {
             backoff.reset();

@@ -2,7 +2,7 @@ package consul.launcher.watch.raftlog;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.raftlog.RaftLogStallProbe.Progress;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ public final class RaftLogStallPoll {
     private final RaftLogStallProbe probe;
     private final Predicate<Instant> hasDiskStalledSince;
     private final Log log;
-    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
+    private final Backoff backoff = Backoff.afterDenials();
 
     private Instant due;
 
@@ -43,7 +43,7 @@ public final class RaftLogStallPoll {
             backoff.reset();
             report(progress, now);
         } else if (answer instanceof ApiAnswer.Denied) {
-            backoff.denied(now);
+            backoff.failed(now);
         }
     }
 

@@ -10,7 +10,7 @@ import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.health.AgentObservation;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class RaftLogTracker {
     private final Log log;
 
     /// Has a short limit, since a recovery counts each pause as time whose writes may be lost.
-    private final DenialBackoff backoff = new DenialBackoff(Duration.ofMinutes(2));
+    private final Backoff backoff = Backoff.afterDenials(Duration.ofMinutes(2));
 
     private RaftLogCompleteness completeness;
     private boolean hasDiverged;
@@ -109,7 +109,7 @@ public final class RaftLogTracker {
         Instant now = clock.instant();
         ApiAnswer<AgentReport> answer = agents.self();
         if (answer instanceof ApiAnswer.Denied) {
-            backoff.denied(now);
+            backoff.failed(now);
         }
         if (!(answer instanceof ApiAnswer.Ok(AgentReport self))) {
             return;

@@ -5,7 +5,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.HttpRestriction;
 import consul.launcher.agent.api.StateClient;
-import consul.launcher.common.time.DenialBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class WriteProbe {
     private final Duration patience;
     private final Duration pause;
     private final InstantSource clock;
-    private final DenialBackoff backoff = new DenialBackoff(DenialBackoff.USUAL_LIMIT);
+    private final Backoff backoff = Backoff.afterDenials();
 
     private WriteResult lastForbidden = UNKNOWN_TOKEN;
 
@@ -101,7 +101,7 @@ public final class WriteProbe {
     private WriteResult noted(WriteResult result) {
         if (result.equals(UNKNOWN_TOKEN) || RESTRICTED.containsValue(result)) {
             lastForbidden = result;
-            backoff.denied(clock.instant());
+            backoff.failed(clock.instant());
         } else {
             backoff.reset();
         }

@@ -5,7 +5,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
-import consul.launcher.common.time.PollBackoff;
+import consul.launcher.common.time.Backoff;
 import consul.launcher.common.time.Timed;
 import consul.launcher.host.metadata.TerminationNotices;
 import consul.launcher.watch.context.WatchedAgent;
@@ -18,14 +18,14 @@ public final class TerminationPoll {
 
     /// A metadata service that doesn't answer is asked every half minute. That is often enough to see a Spot
     /// interruption notice in time.
-    private static final int MAX_SKIPPED_POLLS = 6;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
     private final WatchedAgent agent;
     private final Runnable whenInstanceEnds;
     private final LeaveProcedure leave;
     private final Log announcements;
     private final Log failures;
-    private final PollBackoff backoff = new PollBackoff(MAX_SKIPPED_POLLS);
+    private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
 
     private volatile Timed<AgentState.Instance> instance;
 
@@ -47,7 +47,7 @@ public final class TerminationPoll {
     }
 
     public void poll() {
-        if (!backoff.skipsPoll()) {
+        if (!backoff.isPaused(agent.clock().instant())) {
             ask();
         }
         // A client keeps running until it is stopped.
@@ -74,7 +74,7 @@ public final class TerminationPoll {
                 }
             }
             case TerminationNotices.Failed failed -> {
-                backoff.failed();
+                backoff.failed(agent.clock().instant());
                 failures.warn("can't ask EC2 whether this instance is being terminated: "
                         + String.join("; ", failed.attempts()));
             }
