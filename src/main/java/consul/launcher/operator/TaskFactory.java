@@ -22,7 +22,6 @@ import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.operator.acl.TokenTask;
-import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.Ec2Client;
 import consul.launcher.operator.aws.LifecycleActions;
 import consul.launcher.operator.cluster.ClusterObserver;
@@ -127,15 +126,11 @@ final class TaskFactory {
         if (!new FailSafe(settings).takesSnapshots()) {
             return List.of();
         }
-        try {
-            return SnapshotStore.open(settings).list().stream()
-                    .map(StoredSnapshot::name)
-                    .filter(name -> name.datacenter().equals(datacenter))
-                    .map(name -> new NewerSnapshotSearch.Entry(name.toString(), name.time(), name.index()))
-                    .toList();
-        } catch (SnapshotException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        return SnapshotStore.open(settings).list().stream()
+                .map(StoredSnapshot::name)
+                .filter(name -> name.datacenter().equals(datacenter))
+                .map(name -> new NewerSnapshotSearch.Entry(name.toString(), name.time(), name.index()))
+                .toList();
     }
 
     private ConsulControl consul() {

@@ -72,16 +72,6 @@ public final class AgentWatch implements SupervisorListener {
             ReadyFile readyFile,
             NodeIdMark nodeId,
             Duration stopTimeout,
-            Log log) {
-        this(opener, leaveMode, readyFile, nodeId, stopTimeout, Thread::sleep, Threads.DAEMON, log);
-    }
-
-    AgentWatch(
-            Function<AgentControl, WatchedAgent> opener,
-            LeaveMode leaveMode,
-            ReadyFile readyFile,
-            NodeIdMark nodeId,
-            Duration stopTimeout,
             Sleeper sleeper,
             Threads threads,
             Log log) {
@@ -99,25 +89,18 @@ public final class AgentWatch implements SupervisorListener {
 
     @Override
     public void started(Runnable whenInstanceEnds, AgentControl control) {
-        log.guard(
-                "the watch of the agent, which has ended",
-                () -> threads.start("watch", () -> watch(whenInstanceEnds, control)));
+        String activity = "the watch of the agent, which has ended";
+        log.guard(activity, () -> threads.start("watch", activity, log, () -> watch(whenInstanceEnds, control)));
     }
 
-    private void watch(Runnable whenInstanceEnds, AgentControl control) {
-        try {
-            WatchedAgent agent = opener.apply(control);
-            var lastSnapshot = new LastSnapshot(agent, stopTimeout.dividedBy(2), sleeper, log);
-            PollLoop opened =
-                    new PollLoop(agent, readyFile, nodeId, whenInstanceEnds, leave, this::isEnding, lastSnapshot, log);
-            loop = opened;
-            if (!stopped) {
-                opened.run(sleeper, threads);
-            }
-        } catch (RuntimeException | Error e) {
-            log.bug("the watch of the agent, which has ended", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void watch(Runnable whenInstanceEnds, AgentControl control) throws InterruptedException {
+        WatchedAgent agent = opener.apply(control);
+        var lastSnapshot = new LastSnapshot(agent, stopTimeout.dividedBy(2), sleeper, log);
+        PollLoop opened =
+                new PollLoop(agent, readyFile, nodeId, whenInstanceEnds, leave, this::isEnding, lastSnapshot, log);
+        loop = opened;
+        if (!stopped) {
+            opened.run(sleeper, threads);
         }
     }
 
@@ -158,12 +141,7 @@ public final class AgentWatch implements SupervisorListener {
         return agent.role() == AgentRole.CLIENT && leaveMode == LeaveMode.WITH_INSTANCE;
     }
 
-    /// A way to stop the agent that blocks, and so needs its own thread.
-    private interface Procedure {
-        void run() throws InterruptedException;
-    }
-
-    private void decideOnThread(Procedure procedure, Consumer<Way> decided) {
+    private void decideOnThread(Threads.Work procedure, Consumer<Way> decided) {
         try {
             threads.start("leave", () -> follow(procedure, decided));
         } catch (RuntimeException | Error e) {
@@ -171,7 +149,7 @@ public final class AgentWatch implements SupervisorListener {
         }
     }
 
-    private void follow(Procedure procedure, Consumer<Way> decided) {
+    private void follow(Threads.Work procedure, Consumer<Way> decided) {
         try {
             procedure.run();
         } catch (RuntimeException | Error e) {

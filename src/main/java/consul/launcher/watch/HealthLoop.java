@@ -77,25 +77,22 @@ final class HealthLoop {
         Optional<HealthFile> healthFile = agent.reporting().healthFile();
         Optional<CatalogPoll> catalog = agent.reporting().catalog();
         if (healthFile.isPresent() || catalog.isPresent()) {
-            threads.start("health", () -> run(healthFile, catalog, readiness));
+            threads.start("health", "the health loop", log, () -> run(healthFile, catalog, readiness));
         }
     }
 
-    private void run(Optional<HealthFile> healthFile, Optional<CatalogPoll> catalog, ReadinessPoll readiness) {
+    private void run(Optional<HealthFile> healthFile, Optional<CatalogPoll> catalog, ReadinessPoll readiness)
+            throws InterruptedException {
         // Write the file now, because the first check can take many seconds. Without the file, the command `health`
         // asks the agent directly, and has less information than this loop.
         healthFile.ifPresent(file -> publish(file, agent.clock().instant()));
-        try {
-            while (!stopped) {
-                healthFile.ifPresent(file -> attempt(file, readiness));
-                catalog.ifPresent(poll -> compareCatalog(poll, readiness));
-                if (agent.profile().isServer()) {
-                    lookForStall(readiness);
-                }
-                Thread.sleep(health.admitted() || healthFile.isEmpty() ? INTERVAL : SHORT_INTERVAL);
+        while (!stopped) {
+            healthFile.ifPresent(file -> failures.guard("checking the agent's health", () -> check(file, readiness)));
+            catalog.ifPresent(poll -> compareCatalog(poll, readiness));
+            if (agent.profile().isServer()) {
+                lookForStall(readiness);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Thread.sleep(health.admitted() || healthFile.isEmpty() ? INTERVAL : SHORT_INTERVAL);
         }
     }
 
@@ -120,27 +117,23 @@ final class HealthLoop {
                 .isPresent();
     }
 
-    private void attempt(HealthFile file, ReadinessPoll readiness) {
-        try {
-            AgentCondition condition = probe.find(readiness.latest(), health);
-            Instant now = agent.clock().instant();
-            health = health.after(condition, now);
-            outage.record(health);
-            if (condition == AgentCondition.CUT_OFF || health.isLockedOutBeforeFirstPass(now)) {
-                failures.warn(health.problem());
-            } else if (condition == AgentCondition.EXPIRED) {
-                failures.warn(condition.text());
-            }
-            warnIfLost(now);
-            lookAtCertificates();
-            if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
-                restartClient(now);
-            }
-            logChange(health.passes(now));
-            publish(file, now);
-        } catch (RuntimeException | Error e) {
-            failures.bug("checking the agent's health", e);
+    private void check(HealthFile file, ReadinessPoll readiness) {
+        AgentCondition condition = probe.find(readiness.latest(), health);
+        Instant now = agent.clock().instant();
+        health = health.after(condition, now);
+        outage.record(health);
+        if (condition == AgentCondition.CUT_OFF || health.isLockedOutBeforeFirstPass(now)) {
+            failures.warn(health.problem());
+        } else if (condition == AgentCondition.EXPIRED) {
+            failures.warn(condition.text());
         }
+        warnIfLost(now);
+        lookAtCertificates();
+        if (health.hangs(now) && agent.profile().role() == AgentRole.CLIENT) {
+            restartClient(now);
+        }
+        logChange(health.passes(now));
+        publish(file, now);
     }
 
     private void publish(HealthFile file, Instant now) {

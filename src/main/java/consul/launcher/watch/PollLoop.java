@@ -121,7 +121,9 @@ final class PollLoop {
     void run(Sleeper sleeper, Threads threads) throws InterruptedException {
         // Without that thread, health checks ask the agent themselves.
         attempt(() -> healthLoop.start(threads, readiness));
-        agent.reporting().statusLine().ifPresent(line -> attempt(() -> threads.start("status", line::run)));
+        agent.reporting()
+                .statusLine()
+                .ifPresent(line -> attempt(() -> threads.start("status", "the status line", failures, line::run)));
         agent.controls().diskWatch().ifPresent(watch -> attempt(() -> start(watch, threads)));
         if (agent.serverStart().defersBootstrap()) {
             awaitOpenApi(sleeper);
@@ -133,7 +135,7 @@ final class PollLoop {
     }
 
     private void start(DiskWatch watch, Threads threads) {
-        threads.start("disk", () -> watch.run(this::isReady));
+        threads.start("disk", "watching the disk", failures, () -> watch.run(this::isReady));
     }
 
     /// Shortens the bootstrap of a new cluster. The bootstrap waits for the servers' operators, and an operator starts

@@ -109,7 +109,7 @@ public final class WaitCommand implements Callable<Integer> {
         }
     }
 
-    static final class TimeoutConverter implements ITypeConverter<Duration> {
+    public static final class TimeoutConverter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
             return Durations.timeout(text)

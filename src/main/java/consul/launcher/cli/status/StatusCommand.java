@@ -1,16 +1,14 @@
 package consul.launcher.cli.status;
 
+import consul.launcher.cli.health.WaitCommand;
 import consul.launcher.cli.terminal.Terminal;
-import consul.launcher.common.time.Durations;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.watch.status.ClusterStatus;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /// `status`: the whole cluster on one screen.
 @Command(
@@ -33,7 +31,7 @@ public final class StatusCommand implements Callable<Integer> {
             names = {"--timeout", "-timeout"},
             paramLabel = "TIME",
             defaultValue = "30s",
-            converter = TimeoutConverter.class,
+            converter = WaitCommand.TimeoutConverter.class,
             description = "Show as unknown what hasn't answered after this time. Default: ${DEFAULT-VALUE}.")
     Duration timeout = Duration.ZERO;
 
@@ -55,17 +53,5 @@ public final class StatusCommand implements Callable<Integer> {
             case WARNING -> 1;
             case CRITICAL -> 2;
         };
-    }
-
-    static final class TimeoutConverter implements ITypeConverter<Duration> {
-        private static final Duration LONGEST = Duration.ofHours(1);
-
-        @Override
-        public Duration convert(String text) {
-            return Durations.parse(text)
-                    .filter(time -> time.isPositive() && time.compareTo(LONGEST) <= 0)
-                    .orElseThrow(
-                            () -> new TypeConversionException("'" + text + "': give a time such as 60s, up to 1h"));
-        }
     }
 }

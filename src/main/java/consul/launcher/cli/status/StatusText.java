@@ -128,9 +128,6 @@ record StatusText(ClusterStatus status, List<String> certificateFaults, Terminal
         Optional<Long> days = status.facts().certificateDays();
         List<String> parts = new ArrayList<>();
         days.filter(left -> left >= 0).ifPresent(left -> parts.add(left + " days left"));
-        if (days.isEmpty() && terminal.isPipe()) {
-            parts.add("none in CONSUL_TLS_CERT");
-        }
         parts.addAll(certificateFaults);
         if (parts.isEmpty()) {
             return fact("certificate", "CONSUL_TLS_CERT is not set", Tone.FAINT);

@@ -77,7 +77,7 @@ public record MetadataSettings(
 
     public static MetadataSettings from(Environment environment) {
         return new MetadataSettings(
-                readMode(environment),
+                environment.valueOrSafe(Variables.CONSUL_METADATA, Mode.NONE),
                 readEc2Endpoint(environment),
                 environment.valueOrDefault(Variables.AWS_EC2_METADATA_DISABLED),
                 environment.valueOrDefault(Variables.AWS_EC2_METADATA_V1_DISABLED),
@@ -86,14 +86,6 @@ public record MetadataSettings(
                 environment.value(Variables.ECS_CONTAINER_METADATA_URI_V4).map(URI::toString),
                 AwsRegion.read(environment).value(),
                 /* probesFirst= */ false);
-    }
-
-    /// With a wrong mode no service is asked.
-    private static Mode readMode(Environment environment) {
-        if (!environment.has(Variables.CONSUL_METADATA)) {
-            return Variables.CONSUL_METADATA.defaultValue();
-        }
-        return environment.value(Variables.CONSUL_METADATA).orElse(Mode.NONE);
     }
 
     /// The endpoint takes precedence over the endpoint mode, as in the SDKs.

@@ -36,19 +36,6 @@ public final class WordSplitter {
         return new WordSplitter(text, WHITE_SPACE).readWithoutComments();
     }
 
-    /// The text with a line break in the place of each comma that separates words.
-    public static String withLineBreaksForCommas(String text) {
-        return new WordSplitter(text, ",").readWithLineBreaks();
-    }
-
-    private String readWithLineBreaks() {
-        StringBuilder kept = new StringBuilder();
-        while (position < text.length()) {
-            kept.append(skip(",") ? "\n" : readVerbatim());
-        }
-        return kept.toString();
-    }
-
     private String readWithoutComments() {
         StringBuilder kept = new StringBuilder();
         while (position < text.length()) {

@@ -67,8 +67,8 @@ final class ListCleaning {
                     .map(ListCleaning::quoted)
                     .collect(Collectors.joining(" "));
         } catch (JsonException e) {
-            // The variable's parser decides what a space means. Every parser treats a line break as a separator.
-            return WordSplitter.withLineBreaksForCommas(Cleaning.inner(list));
+            // Every variable's parser splits at commas.
+            return Cleaning.inner(list);
         }
     }
 

@@ -8,17 +8,6 @@ import consul.launcher.common.settings.MetadataSettings;
 /// Fills an [IdentityDraft] from the metadata of the ECS task.
 record TaskIdentityReader(MetadataSettings settings, MetadataClient client, IdentityDraft draft) {
 
-    /// Where a task runs, which decides whose name and address its agent gets.
-    private enum Placement {
-        /// No instance can be asked, as on Fargate or with `CONSUL_METADATA=ecs`. Everything is the task's.
-        NOT_ON_EC2,
-        /// On an instance, with a network interface of its own. The address is the task's, and so is the name if
-        /// [IdentityField#TASK_NAME] is wanted.
-        AWSVPC,
-        /// In host or bridge mode. Name and address are the instance's, which [InstanceIdentityReader] reads.
-        INSTANCE
-    }
-
     void read() throws IdentityException {
         MetadataResponse response = client.task();
         EcsTask task = parse(response);
@@ -28,21 +17,12 @@ record TaskIdentityReader(MetadataSettings settings, MetadataClient client, Iden
         task.cluster().ifPresent(cluster -> draft.putNodeMeta("ecs-cluster", cluster));
         task.id().ifPresent(id -> draft.putNodeMeta("ecs-task", id));
 
-        switch (placement(task)) {
-            case NOT_ON_EC2 -> takeEverything(task, response);
-            case AWSVPC -> takeAwsvpcIdentity(task, response);
-            case INSTANCE -> {}
-        }
-    }
-
-    private Placement placement(EcsTask task) {
+        // In host or bridge mode on EC2, name and address are the instance's, which InstanceIdentityReader reads.
         if (settings.mode() == MetadataSettings.Mode.ECS || !task.hasInstanceMetadata()) {
-            return Placement.NOT_ON_EC2;
+            takeEverything(task, response);
+        } else if (task.networkMode() == NetworkMode.AWSVPC) {
+            takeAwsvpcIdentity(task, response);
         }
-        if (task.networkMode() == NetworkMode.AWSVPC) {
-            return Placement.AWSVPC;
-        }
-        return Placement.INSTANCE;
     }
 
     private void takeEverything(EcsTask task, MetadataResponse response) throws IdentityException {

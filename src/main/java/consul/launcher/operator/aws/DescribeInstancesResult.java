@@ -24,6 +24,11 @@ public sealed interface DescribeInstancesResult permits DescribeInstancesResult.
         }
     }
 
+    /// None after a failure.
+    default List<Ec2Instance> instancesOrNone() {
+        return this instanceof Instances found ? found.all() : List.of();
+    }
+
     /// The state of an instance; empty if that isn't in the answer.
     default Optional<State> state(String id) {
         if (this instanceof Instances found) {

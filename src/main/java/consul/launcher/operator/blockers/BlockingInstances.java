@@ -35,10 +35,7 @@ public record BlockingInstances(DescribeInstancesResult tagged) {
     }
 
     private Optional<Problem> problem(String what, Predicate<Ec2Instance> blocks, String remedy) {
-        if (!(tagged instanceof DescribeInstancesResult.Instances found)) {
-            return Optional.empty();
-        }
-        List<String> ids = found.all().stream()
+        List<String> ids = tagged.instancesOrNone().stream()
                 .filter(blocks)
                 .map(Ec2Instance::id)
                 .sorted()

@@ -246,7 +246,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     }
 
     private List<Ec2Instance> tagged() {
-        return facts.ec2().tagged() instanceof Instances found ? found.all() : List.of();
+        return facts.ec2().tagged().instancesOrNone();
     }
 
     private boolean hasWaited(Duration duration) {

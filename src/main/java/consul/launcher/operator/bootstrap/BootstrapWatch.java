@@ -6,7 +6,6 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.time.Durations;
-import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.bootstrap.BootstrapPolicy.Permit;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;
@@ -149,11 +148,9 @@ public final class BootstrapWatch {
         Set<String> addresses = new TreeSet<>();
         facts.members().stream().filter(Member::isLiveServer).forEach(member -> addresses.add(member.address()));
         addresses.removeAll(answered);
-        if (facts.ec2().tagged() instanceof Instances tagged) {
-            tagged.all().stream()
-                    .filter(instance -> !instance.isAtAny(answered))
-                    .forEach(instance -> instance.primaryAddress().ifPresent(addresses::add));
-        }
+        facts.ec2().tagged().instancesOrNone().stream()
+                .filter(instance -> !instance.isAtAny(answered))
+                .forEach(instance -> instance.primaryAddress().ifPresent(addresses::add));
         int port = facts.self().map(BootstrapWatch::rpcPortOf).orElse(RPC_PORT);
         return observer.agents().probe(addresses, port, PROBE_LIMIT);
     }

@@ -64,7 +64,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
 
         Set<String> ids = new TreeSet<>(knownInstances);
         ids.add(instanceId);
-        instancesOf(tagged).forEach(instance -> ids.add(instance.id()));
+        tagged.instancesOrNone().forEach(instance -> ids.add(instance.id()));
         own.servers().forEach(server -> ids.add(server.name()));
         // EC2 refuses a whole request for one malformed id.
         ids.removeIf(name -> !InstanceId.isOne(name));
@@ -139,7 +139,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
     /// The tagged instances and the servers that are alive in gossip, without this one.
     private Map<String, String> namesByAddress(LocalAgentAnswers own, Ec2Answers round) {
         Map<String, String> names = new TreeMap<>();
-        for (Ec2Instance instance : instancesOf(round.tagged())) {
+        for (Ec2Instance instance : round.tagged().instancesOrNone()) {
             if (instance.primaryAddress().isPresent() && !instance.id().equals(instanceId)) {
                 names.put(instance.primaryAddress().get(), instance.id());
             }
@@ -153,9 +153,5 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
             names.remove(Member.host(self.address()));
         }
         return names;
-    }
-
-    private static List<Ec2Instance> instancesOf(DescribeInstancesResult result) {
-        return result instanceof Instances found ? found.all() : List.of();
     }
 }

@@ -3,7 +3,6 @@ package consul.launcher.operator.evidence;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.text.InstanceId;
-import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.evidence.Liveness.PossiblyAlive;
 import java.util.ArrayList;
@@ -66,13 +65,11 @@ public final class AllAccountedFor {
     public Set<String> silentInstances() {
         Set<String> instances = new TreeSet<>();
         raftIds.forEach(raftId -> instances.addAll(liveness.namesOf(raftId)));
-        if (facts.ec2().tagged() instanceof Instances tagged) {
-            for (Ec2Instance instance : tagged.all()) {
-                if (hasAnsweredWithoutId(instance)) {
-                    instances.remove(instance.id());
-                } else {
-                    instances.add(instance.id());
-                }
+        for (Ec2Instance instance : facts.ec2().tagged().instancesOrNone()) {
+            if (hasAnsweredWithoutId(instance)) {
+                instances.remove(instance.id());
+            } else {
+                instances.add(instance.id());
             }
         }
         instances.removeAll(answeredNames);

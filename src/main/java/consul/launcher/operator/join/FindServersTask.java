@@ -1,7 +1,6 @@
 package consul.launcher.operator.join;
 
 import consul.launcher.common.protocol.Next;
-import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
@@ -16,10 +15,11 @@ public record FindServersTask(ClusterObserver observer) implements Task {
 
     @Override
     public Next run(Step step) {
-        List<Ec2Instance> up = List.of();
-        if (observer.findTaggedInstances() instanceof Instances found) {
-            up = someThatAreUp(found);
-        }
+        List<Ec2Instance> up = observer.findTaggedInstances().instancesOrNone().stream()
+                .filter(TagSearch::isUp)
+                .filter(instance -> instance.primaryAddress().isPresent())
+                .limit(MAX_INSTANCES)
+                .toList();
         step.remember(
                 "addresses",
                 up.stream().flatMap(it -> it.primaryAddress().stream()).toList());
@@ -27,13 +27,5 @@ public record FindServersTask(ClusterObserver observer) implements Task {
                 "allAddresses",
                 up.stream().flatMap(it -> it.addresses().stream()).toList());
         return new Next.Done();
-    }
-
-    private static List<Ec2Instance> someThatAreUp(Instances found) {
-        return found.all().stream()
-                .filter(TagSearch::isUp)
-                .filter(instance -> instance.primaryAddress().isPresent())
-                .limit(MAX_INSTANCES)
-                .toList();
     }
 }

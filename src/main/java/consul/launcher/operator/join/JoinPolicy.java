@@ -4,7 +4,6 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.MemberIndex;
-import consul.launcher.operator.task.Decision;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,18 +22,15 @@ final class JoinPolicy {
     ///
     /// @param round counts the attempts. Each attempt begins with another instance, since an instance that hangs
     ///     can use up a whole round
-    static Decision<List<Ec2Instance>> decide(
+    static List<Ec2Instance> decide(
             String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
         MemberIndex known = MemberIndex.ofAlive(members);
         List<Ec2Instance> unknown = new ArrayList<>(tagged);
         unknown.removeIf(
                 instance -> !isReachable(instance) || isOwn(instance, instanceId, self) || known.has(instance));
-        if (unknown.isEmpty()) {
-            return new Decision.Nothing<>("gossip knows every running instance with the tag");
-        }
         unknown.sort(Comparator.comparing(Ec2Instance::id));
         Collections.rotate(unknown, -round);
-        return new Decision.Do<>(unknown.stream().limit(MAX_JOINS).toList());
+        return unknown.stream().limit(MAX_JOINS).toList();
     }
 
     private static boolean isReachable(Ec2Instance instance) {

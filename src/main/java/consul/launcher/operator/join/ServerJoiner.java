@@ -10,7 +10,6 @@ import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.cluster.LocalAgentAnswers;
-import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,9 +68,9 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
             // TagSearch has reported why.
             return;
         }
-        Decision<List<Ec2Instance>> decision = JoinPolicy.decide(
+        List<Ec2Instance> unknown = JoinPolicy.decide(
                 observer.instanceId(), self, members, found.all(), step.call().earlierCalls());
-        if (decision instanceof Decision.Do(List<Ec2Instance> unknown)) {
+        if (!unknown.isEmpty()) {
             Outcome outcome = joinEach(unknown, self);
             step.info(why + outcome.kind(), why + ": " + outcome.text());
         }

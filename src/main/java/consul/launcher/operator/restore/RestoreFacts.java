@@ -6,7 +6,6 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.common.text.InstanceId;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterFacts;
 import consul.launcher.operator.store.ClusterMarker;
@@ -113,10 +112,7 @@ record RestoreFacts(
 
     /// Empty if EC2 didn't answer.
     Set<String> terminatedInstances() {
-        if (!(cluster.ec2().byId() instanceof DescribeInstancesResult.Instances found)) {
-            return Set.of();
-        }
-        return found.all().stream()
+        return cluster.ec2().byId().instancesOrNone().stream()
                 .filter(instance -> instance.state() == Ec2Instance.State.TERMINATED)
                 .map(Ec2Instance::id)
                 .collect(Collectors.toSet());

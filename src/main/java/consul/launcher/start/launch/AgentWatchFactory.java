@@ -36,11 +36,13 @@ import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.catalog.CatalogPoll;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.client.ClientRestarts;
+import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.disk.DiskWatch;
 import consul.launcher.watch.dispatch.ConsulPause;
 import consul.launcher.watch.dispatch.Dispatcher;
 import consul.launcher.watch.dispatch.OperatorCommand;
+import consul.launcher.watch.dispatch.OperatorLimits;
 import consul.launcher.watch.dispatch.OperatorRoom;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.dispatch.ThrashingGuard;
@@ -98,6 +100,8 @@ final class AgentWatchFactory {
                 readyFile,
                 new NodeIdMark(new LauncherFiles(data), isNewNode),
                 settings.container().stopTimeout(),
+                Thread::sleep,
+                Threads.DAEMON,
                 log);
     }
 
@@ -116,7 +120,7 @@ final class AgentWatchFactory {
         OperatorRoom room = room(profile, client);
         var controls = new WatchedAgent.Controls(
                 pause,
-                new Dispatcher(operator, room, pause, observations, clock, log),
+                new Dispatcher(operator, room, OperatorLimits.DEFAULT, pause, observations, clock, log),
                 () -> ServerSearch.run(operator, log),
                 diskWatch(control, client, profile, identity, clock));
         var reporting = new WatchedAgent.Reporting(

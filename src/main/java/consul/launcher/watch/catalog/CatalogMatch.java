@@ -12,8 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The rule over an unbroken series of observations: a difference is a fault if it has lasted longer than Consul needs
-/// to repair it. Immutable.
-public final class CatalogMatch {
+/// to repair it.
+///
+/// @param difference what differs now. Consul may still repair it
+/// @param fault what differs now, and should have been repaired
+public record CatalogMatch(
+        Timed<Optional<SerfHealth>> serfHealth,
+        Map<Difference, Instant> since,
+        Optional<Problem> difference,
+        Optional<Problem> fault) {
 
     /// Before the first observation, and after a gap.
     public static final CatalogMatch UNKNOWN =
@@ -28,22 +35,6 @@ public final class CatalogMatch {
 
     /// `scaleThreshold` in Consul's `agent/ae/ae.go`.
     private static final int SMALL_CLUSTER = 128;
-
-    private final Timed<Optional<SerfHealth>> serfHealth;
-    private final Map<Difference, Instant> since;
-    private final Optional<Problem> difference;
-    private final Optional<Problem> fault;
-
-    private CatalogMatch(
-            Timed<Optional<SerfHealth>> serfHealth,
-            Map<Difference, Instant> since,
-            Optional<Problem> difference,
-            Optional<Problem> fault) {
-        this.serfHealth = serfHealth;
-        this.since = since;
-        this.difference = difference;
-        this.fault = fault;
-    }
 
     public CatalogMatch after(CatalogObservation seen, Instant now) {
         Set<Difference> current = new HashSet<>(seen.differences());
@@ -91,15 +82,5 @@ public final class CatalogMatch {
     /// Whether nothing differs, and `serfHealth` is steady as far as it was observed.
     public boolean matches() {
         return serfHealth.state().isPresent() && since.isEmpty();
-    }
-
-    /// What differs now. Consul may still repair it.
-    public Optional<Problem> difference() {
-        return difference;
-    }
-
-    /// What differs now, and should have been repaired.
-    public Optional<Problem> fault() {
-        return fault;
     }
 }

@@ -77,19 +77,15 @@ public final class DiskWatch {
     }
 
     /// Watches for as long as the launcher runs, since a stop can hang on the disk too.
-    public void run(BooleanSupplier isReady) {
+    public void run(BooleanSupplier isReady) throws InterruptedException {
         Log failures = log.withoutRepetitions();
-        try {
-            while (true) {
-                failures.guard("watching the disk", this::poll);
-                if (isReady.getAsBoolean()) {
-                    failures.guard("watching the disk", this::prepare);
-                }
-                // The kernel has no event for a thread's wait, so it is sampled.
-                Thread.sleep(timer.hasWaits() ? SHORT_INTERVAL : IDLE_INTERVAL);
+        while (true) {
+            failures.guard("watching the disk", this::poll);
+            if (isReady.getAsBoolean()) {
+                failures.guard("watching the disk", this::prepare);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            // The kernel has no event for a thread's wait, so it is sampled.
+            Thread.sleep(timer.hasWaits() ? SHORT_INTERVAL : IDLE_INTERVAL);
         }
     }
 

@@ -47,16 +47,6 @@ public final class Dispatcher implements Operators {
     public Dispatcher(
             OperatorCommand command,
             OperatorRoom room,
-            ConsulPause consul,
-            Consumer<Observation> observations,
-            InstantSource clock,
-            Log log) {
-        this(command, room, OperatorLimits.DEFAULT, consul, observations, clock, log);
-    }
-
-    Dispatcher(
-            OperatorCommand command,
-            OperatorRoom room,
             OperatorLimits limits,
             ConsulPause consul,
             Consumer<Observation> observations,

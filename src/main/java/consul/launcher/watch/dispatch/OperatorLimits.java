@@ -9,7 +9,7 @@ import java.util.function.Function;
 /// @param silence the longest time between two messages, and from the request to end until the operator's exit
 /// @param consulStopped the longest time for which the operator may keep Consul stopped
 /// @param step the longest time for one step of a duty
-record OperatorLimits(Duration silence, Duration consulStopped, Function<Duty, Duration> step) {
+public record OperatorLimits(Duration silence, Duration consulStopped, Function<Duty, Duration> step) {
 
     /// The operator sends a heartbeat every 2 s. This leaves room for a JVM that starts on a busy machine.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
@@ -18,5 +18,5 @@ record OperatorLimits(Duration silence, Duration consulStopped, Function<Duty, D
     /// a second cluster. The operator's own timeouts add up to 50 s.
     private static final Duration LONGEST_STOP = Duration.ofSeconds(55);
 
-    static final OperatorLimits DEFAULT = new OperatorLimits(LONGEST_SILENCE, LONGEST_STOP, Duty::limit);
+    public static final OperatorLimits DEFAULT = new OperatorLimits(LONGEST_SILENCE, LONGEST_STOP, Duty::limit);
 }

@@ -18,17 +18,13 @@ public record StatusLine(
     private static final Duration INTERVAL = Duration.ofSeconds(Long.getLong("consul.launcher.statusSeconds", 60));
 
     /// Logs until the process ends.
-    public void run() {
-        try {
-            while (true) {
-                long start = System.nanoTime();
-                Duration interval = intervalAfter(probe.clock().instant());
-                write();
-                // Subtract the time that the reading took, so that each one-minute period of the alarms gets a line.
-                Thread.sleep(interval.minusNanos(System.nanoTime() - start));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public void run() throws InterruptedException {
+        while (true) {
+            long start = System.nanoTime();
+            Duration interval = intervalAfter(probe.clock().instant());
+            log.guard("the status line", this::write);
+            // Subtract the time that the reading took, so that each one-minute period of the alarms gets a line.
+            Thread.sleep(interval.minusNanos(System.nanoTime() - start));
         }
     }
 
@@ -41,12 +37,8 @@ public record StatusLine(
     }
 
     private void write() {
-        try {
-            Map<String, Long> figures = probe.read(writes).figures();
-            figures.put("not_working", (long) protections.current().notWorking().size());
-            log.status(mark, figures);
-        } catch (RuntimeException | Error e) {
-            log.bug("the status line", e);
-        }
+        Map<String, Long> figures = probe.read(writes).figures();
+        figures.put("not_working", (long) protections.current().notWorking().size());
+        log.status(mark, figures);
     }
 }

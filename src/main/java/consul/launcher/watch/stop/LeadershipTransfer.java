@@ -44,18 +44,7 @@ public final class LeadershipTransfer {
     /// follower or on the only voter. The requests run on their own thread, so that the limit applies to all of
     /// them together.
     public void run(Threads threads, Duration limit) throws InterruptedException {
-        CountDownLatch done = new CountDownLatch(1);
-        threads.start("transfer", () -> {
-            try {
-                transferIfLeader();
-            } catch (RuntimeException | Error e) {
-                log.bug("handing leadership over", e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } finally {
-                done.countDown();
-            }
-        });
+        CountDownLatch done = threads.start("transfer", "handing leadership over", log, this::transferIfLeader);
         abandoned = !done.await(limit.toMillis(), TimeUnit.MILLISECONDS);
         if (abandoned && requested) {
             log.info(NOT_TRANSFERRED + "no other server took it within " + limit.toMillis() + " ms");
@@ -95,8 +84,8 @@ public final class LeadershipTransfer {
     /// may have picked that server as the successor (status 500). Or the agent, even on the leader, has routed the
     /// request through that server (status 503); another agent may use another route.
     private boolean tryEachVoter(ApiAnswer<Boolean> failure, AgentSelf self, String ownAddress) {
-        boolean noRoute = hasStatus(failure, 503);
-        if (!noRoute && !hasStatus(failure, 500)) {
+        boolean noRoute = failure.isRefusedWith(503);
+        if (!noRoute && !failure.isRefusedWith(500)) {
             return false;
         }
         for (RaftServer voter : longestLogFirst(self.otherVoters())) {
@@ -145,16 +134,12 @@ public final class LeadershipTransfer {
         if (failure instanceof ApiAnswer.Denied) {
             return ApiFeature.withRemedy(failure);
         }
-        if (hasStatus(failure, 404) || hasStatus(failure, 405)) {
+        if (failure.isRefusedWith(404) || failure.isRefusedWith(405)) {
             return "that needs Consul 1.15 or newer";
         }
         if (failure instanceof ApiAnswer.Ok) {
             return "Consul didn't succeed";
         }
         return failure.describe();
-    }
-
-    private static boolean hasStatus(ApiAnswer<?> answer, int status) {
-        return answer instanceof ApiAnswer.Refused<?> refused && refused.status() == status;
     }
 }

@@ -186,7 +186,7 @@ public final class LeaveProcedure {
     private boolean leaveGossip(ConsulClient agent, RaftRemoval removal, BooleanSupplier ended, Consumer<Way> decided)
             throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
-        threads.start("removal", () -> keepRemoved(removal, answered));
+        threads.start("removal", "leaving the raft configuration", log, () -> keepRemoved(removal, answered));
         try {
             leaving = true;
             decided.accept(Way.LEAVE);
@@ -226,15 +226,9 @@ public final class LeaveProcedure {
         return agent.raftIds().map(ids -> voters.only(voter -> ids.contains(voter.id())));
     }
 
-    private void keepRemoved(RaftRemoval removal, CountDownLatch until) {
-        try {
-            while (!until.await(REMOVAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                removal.removeIfListed();
-            }
-        } catch (RuntimeException | Error e) {
-            log.bug("leaving the raft configuration", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void keepRemoved(RaftRemoval removal, CountDownLatch until) throws InterruptedException {
+        while (!until.await(REMOVAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+            removal.removeIfListed();
         }
     }
 
@@ -248,8 +242,7 @@ public final class LeaveProcedure {
             answer = agent.leave(LEAVE_TIMEOUT);
         }
         // An agent that has left may exit before it answers. An agent that hangs is killed after the stop timeout.
-        boolean isUnanswered = answer instanceof ApiAnswer.Unreachable<String> unreachable && unreachable.sent();
-        if (answer instanceof ApiAnswer.Ok || isUnanswered) {
+        if (answer instanceof ApiAnswer.Ok || answer.isLate()) {
             return true;
         }
         if (!ended.getAsBoolean()) {

@@ -29,17 +29,11 @@ public record TerminationHookWait(
 
     /// Blocks for at most the limit. The work continues on its own thread for as long as the launcher runs.
     public void run(Threads threads, Duration limit) {
-        CountDownLatch done = new CountDownLatch(1);
-        threads.start("departure", () -> {
+        CountDownLatch done = threads.start("departure", "completing the termination hook", log, () -> {
             try {
                 answerHook();
-            } catch (RuntimeException | Error e) {
-                log.bug("completing the termination hook", e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
             } finally {
                 agent.controls().operators().close();
-                done.countDown();
             }
         });
         try {

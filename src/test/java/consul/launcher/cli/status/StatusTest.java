@@ -371,7 +371,7 @@ final class StatusTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"soon", "0s", "-1s", "2h"})
+    @ValueSource(strings = {"soon", "0s", "-1s", "25h"})
     void refusesAWrongTimeout(String timeout) {
         assertEquals(64, status("--timeout=" + timeout).exitCode());
     }
