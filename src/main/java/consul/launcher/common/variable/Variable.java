@@ -11,7 +11,6 @@ import java.util.Optional;
 /// @param defaultText the default as a user would write it; empty if there is none
 /// @param isSecret whether the value may hold a secret, so that no message may quote it unmasked
 /// @param hasFileForm whether `NAME_FILE` may name a file that holds the value
-/// @param meaning for docs/reference.md, in Markdown
 /// @param remedy what to do about a wrong value
 /// @param ifWrong what a wrong value does. If it is empty, that follows from the part
 /// @param users the agents on which it has an effect
@@ -22,7 +21,6 @@ public record Variable<T>(
         String defaultText,
         boolean isSecret,
         boolean hasFileForm,
-        String meaning,
         String remedy,
         Optional<IfWrong> ifWrong,
         Users users) {
@@ -50,7 +48,6 @@ public record Variable<T>(
             throw new IllegalStateException(name + " has no _FILE form");
         }
         return new Builder<>(name + "_FILE", ValueType.PATH, part)
-                .meaning("a file that holds the value of `" + name + "`")
                 .remedy("mount the secret there, readable for the user that the container starts with")
                 .build();
     }
@@ -114,7 +111,6 @@ public record Variable<T>(
         private String defaultText = "";
         private boolean isSecret;
         private boolean hasFileForm;
-        private String meaning = "";
         private String remedy;
         private Optional<IfWrong> ifWrong = Optional.empty();
         private Users users = Users.ALL;
@@ -138,11 +134,6 @@ public record Variable<T>(
 
         public Builder<T> withFileForm() {
             hasFileForm = true;
-            return this;
-        }
-
-        public Builder<T> meaning(String text) {
-            meaning = text;
             return this;
         }
 
@@ -181,8 +172,7 @@ public record Variable<T>(
         }
 
         private Variable<T> build() {
-            return new Variable<>(
-                    name, type, part, defaultText, isSecret, hasFileForm, meaning, remedy, ifWrong, users);
+            return new Variable<>(name, type, part, defaultText, isSecret, hasFileForm, remedy, ifWrong, users);
         }
     }
 }

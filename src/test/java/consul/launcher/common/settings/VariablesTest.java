@@ -40,7 +40,6 @@ final class VariablesTest {
     @ParameterizedTest
     @MethodSource("all")
     void hasAMeaningAndAValidDefault(Variable<?> variable) {
-        assertFalse(variable.meaning().isBlank());
         assertEquals(List.of(), reading(variable, variable.defaultText()).problems());
     }
 
