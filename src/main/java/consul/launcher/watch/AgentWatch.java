@@ -48,7 +48,7 @@ public final class AgentWatch implements SupervisorListener {
     private final LeaveMode leaveMode;
     private final Duration stopTimeout;
     private final LeaveProcedure leave;
-    private final ReadyFile readyFile;
+    private final Optional<ReadyFile> readyFile;
     private final NodeIdMark nodeId;
     private final Duration stepLimit;
     private final Sleeper sleeper;
@@ -69,7 +69,7 @@ public final class AgentWatch implements SupervisorListener {
     public AgentWatch(
             Function<AgentControl, WatchedAgent> opener,
             LeaveMode leaveMode,
-            ReadyFile readyFile,
+            Optional<ReadyFile> readyFile,
             NodeIdMark nodeId,
             Duration stopTimeout,
             Sleeper sleeper,

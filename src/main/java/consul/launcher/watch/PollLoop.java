@@ -79,7 +79,7 @@ final class PollLoop {
     /// @param isEnding whether the agent was told to stop or to leave, so that it will lose its leader and its API
     PollLoop(
             WatchedAgent agent,
-            ReadyFile readyFile,
+            Optional<ReadyFile> readyFile,
             NodeIdMark nodeId,
             Runnable whenInstanceEnds,
             LeaveProcedure leave,

@@ -24,7 +24,7 @@ final class ReadinessPoll {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final WatchedAgent agent;
-    private final ReadyFile file;
+    private final Optional<ReadyFile> file;
     private final BooleanSupplier isEnding;
     private final RestoreWait restore;
     private final Log changes;
@@ -37,7 +37,7 @@ final class ReadinessPoll {
     private boolean leaderWasSlow;
     private boolean stopped;
 
-    ReadinessPoll(WatchedAgent agent, ReadyFile file, BooleanSupplier isEnding, Log log) {
+    ReadinessPoll(WatchedAgent agent, Optional<ReadyFile> file, BooleanSupplier isEnding, Log log) {
         this.agent = agent;
         this.isEnding = isEnding;
         this.file = file;
@@ -172,7 +172,9 @@ final class ReadinessPoll {
 
     private synchronized void writeFile() {
         try {
-            file.set(isReady() && !stopped);
+            if (file.isPresent()) {
+                file.get().set(isReady() && !stopped);
+            }
         } catch (IOException e) {
             failures.warn("can't update the ready file, so health checks will ask the agent: " + e);
         }

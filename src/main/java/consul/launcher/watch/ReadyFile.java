@@ -15,36 +15,20 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The agent's readiness as a file: each poll touches it while the agent is ready, and deletes it otherwise. So a check
 /// that runs every few seconds needs no JVM and no request. The file contains the agent's address, because `ready` may
 /// be called for another agent. A killed launcher leaves the file behind, so it counts only while the directory is
 /// locked.
-public final class ReadyFile {
+///
+/// @param address `CONSUL_HTTP_ADDR`; empty if it isn't set, and the agent was found in another way
+public record ReadyFile(Path directory, String address, InstantSource clock) {
 
     /// In the data directory, where Consul ignores it.
     public static final String NAME = ".launcher-ready";
 
     /// The starter script has the same limit.
     private static final Duration LIFETIME = Duration.ofMinutes(1);
-
-    /// Null for [#none].
-    private final @Nullable Path file;
-
-    private final String address;
-    private final InstantSource clock;
-
-    /// @param address `CONSUL_HTTP_ADDR`; empty if it isn't set, and the agent was found in another way
-    public ReadyFile(Path directory, String address, InstantSource clock) {
-        this(address, clock, directory.resolve(NAME));
-    }
-
-    private ReadyFile(String address, InstantSource clock, @Nullable Path file) {
-        this.file = file;
-        this.address = address;
-        this.clock = clock;
-    }
 
     /// The file in `CONSUL_DATA_DIR`, for the agent at `CONSUL_HTTP_ADDR`.
     public static ReadyFile of(Settings settings, InstantSource clock) {
@@ -53,18 +37,10 @@ public final class ReadyFile {
         return new ReadyFile(settings.container().dataDirectory().value(), SecretMasker.url(address), clock);
     }
 
-    /// A file that is never written, for an agent that health checks don't ask about.
-    public static ReadyFile none() {
-        return new ReadyFile("", InstantSource.system(), null);
-    }
-
     /// Whether a living launcher keeps this file. The starter script can't tell that of a launcher in another
     /// container. A launcher must not call this, see [DataDirectoryLock#heldBy].
     public boolean isKept() {
-        if (file == null) {
-            return false;
-        }
-        var files = new DataFiles(file.resolveSibling(""));
+        var files = new DataFiles(directory);
         try {
             return clock.instant().isBefore(files.writtenAt(NAME).plus(LIFETIME))
                     && (address.isEmpty() || files.read(NAME).equals(Optional.of(address + "\n")))
@@ -75,13 +51,10 @@ public final class ReadyFile {
     }
 
     public void set(boolean ready) throws IOException {
-        if (file == null) {
-            return;
-        }
         if (ready) {
-            touch(file);
+            touch(directory.resolve(NAME));
         } else {
-            delete(file);
+            delete(directory.resolve(NAME));
         }
     }
 

@@ -123,7 +123,7 @@ abstract class WithWatch {
         AgentWatch watch = new AgentWatch(
                 supervisor -> open(role, supervisor),
                 setting,
-                new ReadyFile(directory, "", InstantSource.system()),
+                Optional.of(new ReadyFile(directory, "", InstantSource.system())),
                 new NodeIdMark(new LauncherFiles(directory), /* isNewNode= */ false),
                 Duration.ofMinutes(1),
                 pause -> {

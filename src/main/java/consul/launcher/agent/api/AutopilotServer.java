@@ -43,14 +43,6 @@ public record AutopilotServer(
         return Json.list(health, "Servers", AutopilotServer::of);
     }
 
-    static long highestIndex(JsonNode health) {
-        return health.path("Servers")
-                .valueStream()
-                .mapToLong(server -> server.path("LastIndex").asLong())
-                .max()
-                .orElse(0);
-    }
-
     private static AutopilotServer of(JsonNode json) throws JsonException {
         return new AutopilotServer(
                 Json.text(json, "ID"),

@@ -280,18 +280,10 @@ public final class ConsulClient {
 
     /// The leader's view of its servers; empty in the first seconds after an election. Refused without a leader.
     public ApiAnswer<List<AutopilotServer>> autopilotHealth() {
-        return transport.json(autopilotHealthRequest(), AutopilotServer::list);
-    }
-
-    /// The last index of the longest raft log, as the leader saw it seconds ago; 0 just after an election.
-    public ApiAnswer<Long> lastIndexOfServers() {
-        return transport.json(autopilotHealthRequest(), AutopilotServer::highestIndex);
-    }
-
-    private static ApiRequest autopilotHealthRequest() {
-        return get("/v1/operator/autopilot/health")
+        ApiRequest request = get("/v1/operator/autopilot/health")
                 .needing(AclRule.OPERATOR_READ)
                 .accepting(429); // a server is unhealthy
+        return transport.json(request, AutopilotServer::list);
     }
 
     /// The raft ids in the leader's configuration. A server's own configuration is only as new as its log.

@@ -11,7 +11,6 @@ import consul.launcher.common.text.InstanceId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -145,15 +144,6 @@ public record StateClient(ConsulClient agent) {
         }
         String instance = node.path("Meta").path(NodeInstance.KEY).asText();
         return Optional.of(instance).filter(InstanceId::isOne);
-    }
-
-    /// The ids of the agent's own services.
-    public ApiAnswer<List<String>> localServices() {
-        ApiRequest request = get("/v1/agent/services").needing(AclRule.SERVICE_READ);
-        return agent.transport()
-                .json(
-                        request,
-                        json -> json.propertyStream().map(Map.Entry::getKey).toList());
     }
 
     /// How many config entries from the agent's `config_entries.bootstrap` are unchanged since Consul created them.

@@ -41,7 +41,9 @@ record TtlService(ConsulClient agent, String name) {
     /// Whether the service is registered at this agent. Lists all services, since a newer Consul logs an error if it is
     /// asked for an unknown one.
     ApiAnswer<Boolean> isRegistered() {
-        return new StateClient(agent).localServices().map(services -> services.contains(name));
+        return new CatalogClient(agent, CatalogClient.Token.LAUNCHER)
+                .localServices()
+                .map(services -> services.contains(name));
     }
 
     /// Looks the service up first, since Consul logs a warning if there is none to remove.

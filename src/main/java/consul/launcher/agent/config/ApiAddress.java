@@ -1,5 +1,6 @@
 package consul.launcher.agent.config;
 
+import consul.launcher.common.settings.ApiAddressParser;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.text.IpAddress;
@@ -50,7 +51,7 @@ public record ApiAddress(boolean https, String listening, int port) {
         }
         String first = addresses.getFirst();
         if (first.startsWith("unix://")) {
-            return ConsulApiSettings.parse(first, false);
+            return ApiAddressParser.parse(first, false);
         }
         Optional<InetAddress> address = IpAddress.parse(first);
         if (address.isEmpty()) {

@@ -2,8 +2,8 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.CatalogClient;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.StoredRegistrations;
@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Checks that ACLs let the agent keep its services up to date in the catalog, and answer DNS. Consul only logs a
@@ -56,8 +58,8 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
 
     /// A definition in the configuration may have a token, which the API doesn't show.
     private void warnOfServicesWithoutToken(List<Service> withToken) {
-        List<String> ids = new ArrayList<>(
-                new StateClient(agent).localServices().toOptional().orElse(List.of()));
+        var catalog = new CatalogClient(agent, CatalogClient.Token.LAUNCHER);
+        Set<String> ids = new TreeSet<>(catalog.localServices().toOptional().orElse(Set.of()));
         withToken.forEach(service -> ids.remove(service.id()));
         if (!ids.isEmpty()) {
             report.warning(

@@ -47,7 +47,8 @@ public final class ApiAddressParser {
         return withoutUser.replaceFirst("\\?.*", "");
     }
 
-    static Optional<Address> parse(String text, boolean requiresTls) {
+    /// @param requiresTls whether it is HTTPS even where the text says `http://`
+    public static Optional<Address> parse(String text, boolean requiresTls) {
         if (text.startsWith(UNIX)) {
             String path = text.substring(UNIX.length());
             return path.isEmpty() ? Optional.empty() : Optional.of(new Address.Unix(Path.of(path)));

@@ -69,8 +69,9 @@ public record ConsulApiSettings(
         // mistake.
         boolean hasToken = environment.hasEitherForm(Variables.CONSUL_HTTP_TOKEN) || security.managesAcls();
         boolean requiresTls = environment.valueOrSafe(Variables.CONSUL_HTTP_SSL, hasToken);
-        Optional<Address> address =
-                environment.value(Variables.CONSUL_HTTP_ADDR).flatMap(text -> parse(text, requiresTls));
+        Optional<Address> address = environment
+                .value(Variables.CONSUL_HTTP_ADDR)
+                .flatMap(text -> ApiAddressParser.parse(text, requiresTls));
         TlsFiles tls = new TlsFiles(
                 environment.value(Variables.CONSUL_CACERT),
                 environment.value(Variables.CONSUL_CAPATH),
@@ -122,12 +123,5 @@ public record ConsulApiSettings(
                 .flatMap(Optional::stream)
                 .forEach(files::add);
         return files;
-    }
-
-    /// Reads an address as Consul's CLI does.
-    ///
-    /// @param requiresTls whether it is HTTPS even where the text says `http://`
-    public static Optional<Address> parse(String text, boolean requiresTls) {
-        return ApiAddressParser.parse(text, requiresTls);
     }
 }

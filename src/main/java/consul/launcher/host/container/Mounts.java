@@ -1,8 +1,7 @@
 package consul.launcher.host.container;
 
+import consul.launcher.common.files.KernelFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,8 +30,8 @@ public record Mounts(List<Mount> all) {
     public static Mounts read(Path proc) {
         List<Mount> mounts = new ArrayList<>();
         try {
-            String text = new String(Files.readAllBytes(proc.resolve("self/mountinfo")), StandardCharsets.UTF_8);
-            for (String line : text.lines().toList()) {
+            for (String line :
+                    KernelFile.text(proc.resolve("self/mountinfo")).lines().toList()) {
                 // ID PARENT DEVICE SOURCE POINT OPTIONS [TAGS…] - TYPE …
                 List<String> fields = List.of(line.split(" ", -1));
                 int dash = fields.indexOf("-");
@@ -41,7 +40,7 @@ public record Mounts(List<Mount> all) {
                     mounts.add(new Mount(fields.get(3), point, fields.get(dash + 1)));
                 }
             }
-        } catch (IOException | InvalidPathException e) {
+        } catch (InvalidPathException e) {
             return new Mounts(List.of());
         }
         return new Mounts(mounts);

@@ -107,7 +107,7 @@ public final class Supervisor implements AgentControl {
                 child.abandon();
             }
         }
-        notifyStopped();
+        log.guard("ending the watch of the agent", listener::stopped);
         if (phase == Phase.LEFT && stopSignal.isEmpty()) {
             log.info("Consul was told to leave and isn't started again; waiting for the end of this instance");
             events.runUntil(() -> !stopSignal.isEmpty());
@@ -203,16 +203,12 @@ public final class Supervisor implements AgentControl {
                 // A Consul that is shutting down would abort its graceful leave on another signal.
                 if (stopSignal.isEmpty() && phase != Phase.LEAVING) {
                     if (signal.equals("HUP")) {
-                        prepareReload();
+                        log.guard("preparing the reload", consul::beforeReload);
                     }
                     send(signal);
                 }
             }
         }
-    }
-
-    private void prepareReload() {
-        log.guard("preparing the reload", consul::beforeReload);
     }
 
     private void onStopSignal(String signal) {
@@ -402,10 +398,6 @@ public final class Supervisor implements AgentControl {
         log.error("can't send signal " + signal + " to process "
                 + child.process().pid() + ", which runs as another user: the launcher lacks the capability KILL");
         return false;
-    }
-
-    private void notifyStopped() {
-        log.guard("ending the watch of the agent", listener::stopped);
     }
 
     private void end(int code) {

@@ -7,8 +7,6 @@ import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.common.protocol.Next;
-import consul.launcher.operator.acl.TokenPolicy.Rules;
-import consul.launcher.operator.acl.TokenPolicy.Write;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import java.io.IOException;
@@ -17,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/// Carries out what the [TokenPolicy] decides. Consul refuses a second policy with the same name and a second token
+/// Creates the missing tokens and their policies. It never changes a token that exists, or a policy that somebody else
+/// manages.
+///
+/// Consul refuses a second policy with the same name and a second token
 /// with the same secret, so two leaders that overlap do no harm: the slower one finds the work done in its next step.
 public final class TokenTask implements Task {
 
@@ -91,21 +92,16 @@ public final class TokenTask implements Task {
                 .filter(entry -> entry.name().equalsIgnoreCase(token.policyName()))
                 .findFirst();
         boolean exists = value(acl.unknown(List.of(token.variable()))).isEmpty();
-        for (Write write : TokenPolicy.decide(exists, rules(policy, token))) {
-            switch (write) {
-                case RULES -> writeRules(policy, token);
-                case TOKEN -> create(token, secret.get());
-            }
+        if (policy.isPresent() ? isOutdated(policy.get(), token) : !exists) {
+            writeRules(policy, token);
+        }
+        if (!exists) {
+            create(token, secret.get());
         }
     }
 
-    private Rules rules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {
-        if (policy.isEmpty()) {
-            return Rules.MISSING;
-        }
-        boolean isOutdated =
-                policy.get().isManaged() && !value(acl.rules(policy.get())).equals(token.rules(agent.security()));
-        return isOutdated ? Rules.OUTDATED : Rules.CURRENT_OR_FOREIGN;
+    private boolean isOutdated(AclClient.Entry policy, ManagedToken token) throws IOException {
+        return policy.isManaged() && !value(acl.rules(policy)).equals(token.rules(agent.security()));
     }
 
     private void writeRules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {

@@ -1,6 +1,7 @@
 package consul.launcher.operator.restore;
 
 import consul.launcher.agent.api.AgentSelf;
+import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.common.log.Docs;
@@ -85,7 +86,7 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
     private static long currentIndex(ConsulClient agent) {
         Optional<RaftStats> own = agent.self().toOptional().flatMap(AgentSelf::raft);
         return own.map(RaftStats::lastIndex)
-                .or(() -> agent.lastIndexOfServers().toOptional())
+                .or(() -> agent.autopilotHealth().toOptional().map(AutopilotServer::leadersIndex))
                 .orElse(0L);
     }
 }

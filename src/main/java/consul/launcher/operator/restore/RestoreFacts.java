@@ -1,7 +1,6 @@
 package consul.launcher.operator.restore;
 
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.SnapshotSettings;
@@ -97,11 +96,6 @@ record RestoreFacts(
         return reports().stream().filter(report -> !report.raft().hasNoData()).toList();
     }
 
-    /// The raft ids of the new cluster's servers.
-    Set<String> configuration() {
-        return self().raft().configuration().stream().map(RaftServer::id).collect(Collectors.toSet());
-    }
-
     /// The instances on which an agent has answered. Node names are left out, since other clusters may use the same.
     Set<String> answeringInstances() {
         return reports().stream()
@@ -129,7 +123,7 @@ record RestoreFacts(
         }
         reports().forEach(report -> names.remove(report.agent().nodeName()));
 
-        Set<String> raftIds = new HashSet<>(configuration());
+        Set<String> raftIds = new HashSet<>(self().serverIds());
         serversWithData().forEach(report -> raftIds.remove(report.raftId()));
         return Stream.concat(names.stream(), raftIds.stream()).toList();
     }

@@ -164,7 +164,7 @@ final class RestorePolicy {
     }
 
     private Optional<Decision<Restore>> checkAllNew() {
-        Set<String> configuration = facts.configuration();
+        Set<String> configuration = facts.self().serverIds();
         List<String> foreign = new ArrayList<>();
         List<String> old = new ArrayList<>();
         for (AgentReport server : facts.serversWithData()) {

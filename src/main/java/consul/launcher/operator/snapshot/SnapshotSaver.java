@@ -10,8 +10,6 @@ import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.operator.store.TransferProgress;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -47,7 +45,8 @@ public record SnapshotSaver(
             progress.at("storing it", 0);
             return store.put(naming.apply(name), file);
         } finally {
-            delete(file);
+            // If that fails, the JVM tries again at its end.
+            var _ = file.toFile().delete();
         }
     }
 
@@ -70,13 +69,5 @@ public record SnapshotSaver(
             store.delete(each);
         }
         return expired;
-    }
-
-    private static void delete(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            // The JVM tries again at its end.
-        }
     }
 }

@@ -93,7 +93,7 @@ final class AgentWatchFactory {
         this.isNewNode = role == AgentRole.SERVER && NewNode.isOne(ExplicitSettings.of(plan.agentArguments()), data);
     }
 
-    AgentWatch create(ReadyFile readyFile, Optional<HealthFile> healthFile) {
+    AgentWatch create(Optional<ReadyFile> readyFile, Optional<HealthFile> healthFile) {
         return new AgentWatch(
                 control -> open(control, healthFile),
                 settings.agent().leave(),

@@ -51,16 +51,15 @@ final class CheckHandover {
     /// Call before Consul starts.
     ///
     /// @param statuses by the check's id, as the previous agent has just reported them
-    /// @param version of the Consul to start, if it is known
     /// @return the flags that Consul must get
-    synchronized List<String> begin(Map<String, String> statuses, Optional<ConsulVersion> version) {
+    synchronized List<String> begin(Map<String, String> statuses) {
         if (statuses.isEmpty() || !plan.has(Safeguard.CHECK_HANDOVER)) {
             return List.of();
         }
         try {
             List<StoredCheck> checks = new ArrayList<>();
             Map<String, ObjectNode> definitions = new TreeMap<>();
-            for (StoredCheck check : candidates(version)) {
+            for (StoredCheck check : candidates()) {
                 Optional<ObjectNode> definition =
                         Optional.ofNullable(statuses.get(check.id())).flatMap(check::definition);
                 if (definition.isPresent()) {
@@ -85,22 +84,21 @@ final class CheckHandover {
     }
 
     /// The stored checks that behave the same if the configuration defines them.
-    private List<StoredCheck> candidates(Optional<ConsulVersion> version) throws IOException {
+    private List<StoredCheck> candidates() throws IOException {
         List<String> arguments = plan.agentArguments();
         // Consul would give this token to a check of its configuration that has none.
         boolean replacesEmptyToken = ExplicitSettings.of(arguments).has("acl.tokens.config_file_service_registration");
         List<StoredCheck> stored = new StoredRegistrations(copies.files()).checksOfServices();
-        return deletedByConsul(stored, version).stream()
+        return deletedByConsul(stored).stream()
                 .filter(check -> !replacesEmptyToken || !check.token().isEmpty())
                 .toList();
     }
 
     /// Consul deletes a check's file by the name that its own version would give it. After a downgrade a check can
     /// have both names, and Consul exits if it has deleted one that it has yet to read.
-    private List<StoredCheck> deletedByConsul(List<StoredCheck> stored, Optional<ConsulVersion> known) {
-        // Asking takes time without an agent, so it needs a sign of an old Consul.
-        boolean hasMd5Names = stored.stream().anyMatch(StoredCheck::isNamedByMd5);
-        Optional<ConsulVersion> version = hasMd5Names ? ConsulVersion.ask(context.runner()) : known;
+    private List<StoredCheck> deletedByConsul(List<StoredCheck> stored) {
+        // The launcher has asked while it waited, and the runner keeps the answer.
+        Optional<ConsulVersion> version = ConsulVersion.ask(context.runner());
         boolean namesByMd5 = version.filter(found -> found.isBefore(1, 11)).isPresent();
         Set<String> withOtherName = stored.stream()
                 .filter(check -> check.isNamedByMd5() != namesByMd5)

@@ -1,11 +1,23 @@
 package consul.launcher.start.launch;
 
+import consul.launcher.agent.command.ConfiguredAgent;
+import consul.launcher.agent.command.Diagnostics;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
+import consul.launcher.host.container.PassedSecrets;
+import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.process.ExecCommand;
 import consul.launcher.host.process.SupervisedCommand;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.start.plan.SecretsPlanner;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Consul's process by its launch plan. A restart renews what a new task would find changed: the secrets in files, and
 /// the servers' addresses. The other flags stay, since the launcher's watch of the agent is built on them.
@@ -54,8 +66,28 @@ final class ConsulProcess implements SupervisedCommand {
         command = joins.command().orElse(command);
     }
 
-    /// A reload and a restart come from different threads.
+    /// Reads the `_FILE` secrets again, with the same checks as at a start. A reload and a restart come from different
+    /// threads.
     private synchronized void renewSecrets() {
-        new SecretRenewal(plan, context).run();
+        for (SetupStep step : plan.invocation().steps()) {
+            if (step.change() instanceof PassedSecrets secrets) {
+                secrets.renew(readSecrets(), context.log());
+            }
+        }
+        new TokenHandover(plan, context.log()).run();
+    }
+
+    private GeneratedConfig readSecrets() {
+        Settings settings = context.settings();
+        Path directory = settings.container().configDirectory().value();
+        var explicit = ExplicitSettings.read(plan.agentArguments(), List.of(), directory, Optional.empty());
+        var diagnostics = new Diagnostics();
+        var agent = new ConfiguredAgent(settings.agent(), explicit);
+        GeneratedFiles files = context.generatedFiles(plan.dataDirectory());
+        GeneratedConfig config = new SecretsPlanner(context, agent, files, diagnostics).plan();
+        for (Problem problem : diagnostics.problems()) {
+            context.log().warn("Consul keeps the old secret: " + problem.line());
+        }
+        return config;
     }
 }

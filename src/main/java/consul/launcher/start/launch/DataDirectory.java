@@ -145,8 +145,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /// The file that `ready` reads. It is always in the configured directory, even if Consul has its data elsewhere.
-    ReadyFile readyFile() {
-        return keepsReadiness ? ReadyFile.of(context.settings(), context.clock()) : ReadyFile.none();
+    Optional<ReadyFile> readyFile() {
+        return keepsReadiness ? Optional.of(ReadyFile.of(context.settings(), context.clock())) : Optional.empty();
     }
 
     /// The file that `health` reads, also in the configured directory. Empty if health checks don't ask about this

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /// `run ARGS…`: from the container's environment and arguments to the running command.
 ///
@@ -60,24 +59,15 @@ public final class RunCommand {
             // Plan again after a wait: the other agent may change files that the plan depends on.
             LaunchPlan plan = plan(arguments);
             CommandCheck.requireUtf8Arguments(plan);
-            OptionalInt exitCode = superviseOrWait(plan);
-            if (exitCode.isPresent()) {
-                return exitCode.getAsInt();
-            }
-        }
-    }
-
-    /// Returns Consul's exit code; empty after a wait for the data directory.
-    private OptionalInt superviseOrWait(LaunchPlan plan) {
-        try (DataDirectory data = dataDirectory(plan)) {
-            if (!trySetUp(plan, data)) {
+            try (var data = new DataDirectory(plan, context)) {
+                if (trySetUp(plan, data)) {
+                    new EmptyClusterGuard(plan, context).run();
+                    int exitCode = superviseWithChecks(plan, data);
+                    removeGeneratedFiles(plan);
+                    return exitCode;
+                }
                 waitUntilFree(data, () -> takeover.poll(plan));
-                return OptionalInt.empty();
             }
-            new EmptyClusterGuard(plan, context).run();
-            int exitCode = superviseWithChecks(plan, data);
-            removeGeneratedFiles(plan);
-            return OptionalInt.of(exitCode);
         }
     }
 
@@ -85,7 +75,7 @@ public final class RunCommand {
     /// another launcher has to find this Consul among the running processes.
     public int handOver(List<String> arguments) {
         LaunchPlan plan = plan(arguments);
-        try (DataDirectory data = dataDirectory(plan)) {
+        try (var data = new DataDirectory(plan, context)) {
             if (!trySetUp(plan, data)) {
                 return DATA_IN_USE;
             }
@@ -98,7 +88,7 @@ public final class RunCommand {
     /// `await-data`: waits until the agent's data directory is free. It is a separate command because the starter
     /// script can't act on a stop signal while it reads the answer of `decide`.
     public int awaitData(List<String> arguments) {
-        try (DataDirectory data = dataDirectory(plan(arguments))) {
+        try (var data = new DataDirectory(plan(arguments), context)) {
             waitUntilFree(data, () -> {});
             return 0;
         }
@@ -114,10 +104,6 @@ public final class RunCommand {
     private LaunchPlan plan(List<String> arguments) {
         log.setJson(LogFormat.isJson(arguments, context.settings()));
         return takeover.plan(arguments);
-    }
-
-    private DataDirectory dataDirectory(LaunchPlan plan) {
-        return new DataDirectory(plan, context);
     }
 
     /// Locks the data directory, logs the plan and makes its changes.
@@ -184,7 +170,7 @@ public final class RunCommand {
 
     private int superviseWithChecks(LaunchPlan plan, DataDirectory data) {
         var checks = new CheckHandover(plan, context);
-        List<String> flags = checks.begin(takeover.checkStatuses(), takeover.consulVersion());
+        List<String> flags = checks.begin(takeover.checkStatuses());
         var consul = new ConsulProcess(plan, flags, context);
         int exitCode = supervise(plan, consul, watch(plan, consul, data));
         checks.finish();

@@ -5,7 +5,6 @@ import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.MetadataSettings;
@@ -87,11 +86,6 @@ final class Takeover {
     /// The status of each check by its id; none unless the previous client has reported them a moment ago.
     Map<String, String> checkStatuses() {
         return context.clock().instant().isBefore(statusesExpire) ? statuses : Map.of();
-    }
-
-    /// That of the Consul to start, if it was learned during the wait.
-    Optional<ConsulVersion> consulVersion() {
-        return Optional.ofNullable(version).flatMap(VersionPrefetch::answer);
     }
 
     /// Asks the running client for what is due.

@@ -84,7 +84,7 @@ final class AgentPlanner {
         if (!agent.wanted().isEmpty()) {
             diagnostics.problems().addAll(settings.problems(Part.METADATA));
         }
-        new FeatureCheck(cluster, diagnostics).run(agent);
+        new FeatureCheck(cluster, agent, diagnostics).run();
 
         // What the container needs for it.
         Privileges user = container.user();

@@ -25,9 +25,7 @@ record DataLocation(Optional<Path> ofConsul, Path configured) {
             arguments.add("-data-dir=" + configured);
             arguments.addAll(Flag.wordsOf(addressFlags));
         }
-        if (command.startsAgent()) {
-            arguments.addAll(command.flags());
-        }
+        arguments.addAll(command.flags());
         return new DataLocation(ExplicitSettings.dataDirectory(arguments), configured);
     }
 

@@ -71,7 +71,7 @@ final class GivenCommandPlanner {
         }
 
         Settings cluster = settings.with(discovery.implied());
-        new FeatureCheck(cluster, diagnostics).run(agent);
+        new FeatureCheck(cluster, agent, diagnostics).run();
         var advice = new AgentAdvice(agent, user, diagnostics);
         advice.give(context, cluster, data, List.of());
         advice.giveOnStandby(settings, /* leavesByDefault= */ !agent.isServer());
@@ -109,7 +109,7 @@ final class GivenCommandPlanner {
     /// Another command of Consul, or another program. The launcher always replaces itself with such a command.
     LaunchPlanResult planOther() {
         Privileges user = container.user();
-        Path data = DataLocation.of(command, settings.container(), List.of()).directory();
+        Path data = settings.container().dataDirectory().value();
         SetupPlanner.Plan setup = container.setupForOtherCommand(user);
         if (problems.hasProblems()) {
             return problems.refuse(Optional.empty(), data, Discovery.NONE);

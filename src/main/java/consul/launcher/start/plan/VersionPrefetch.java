@@ -8,7 +8,6 @@ import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.start.context.LauncherContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// Runs `consul version` on another thread while a launch is planned, since it takes a sixth of a start. The context's
 /// runner keeps the answer for the planner.
@@ -20,7 +19,6 @@ public final class VersionPrefetch implements AutoCloseable {
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(1);
 
     private final Thread thread;
-    private volatile Optional<ConsulVersion> answer = Optional.empty();
 
     private VersionPrefetch(LauncherContext context) {
         this.thread = Thread.ofPlatform().daemon().name("version").unstarted(() -> ask(context));
@@ -41,11 +39,6 @@ public final class VersionPrefetch implements AutoCloseable {
         return prefetch;
     }
 
-    /// Empty while the command runs, and if it has failed.
-    public Optional<ConsulVersion> answer() {
-        return answer;
-    }
-
     /// A guess, made before Consul's configuration is read. A wrong guess only costs time.
     static boolean willBeAsked(List<String> arguments, Settings settings) {
         // Consul's help isn't needed to recognise an agent.
@@ -64,7 +57,7 @@ public final class VersionPrefetch implements AutoCloseable {
 
     private void ask(LauncherContext context) {
         try {
-            answer = ConsulVersion.ask(context.runner());
+            var _ = ConsulVersion.ask(context.runner());
         } catch (RuntimeException | Error e) {
             // The planner gets the same failure or asks again.
         }

@@ -363,7 +363,7 @@ final class SettingsTest {
         "unix:///run/consul.sock, true, unix:///run/consul.sock",
     })
     void readsTheAddressOfConsulsApiAsConsulDoes(String text, boolean https, String expected) {
-        assertEquals(Optional.of(expected), ConsulApiSettings.parse(text, https).map(Object::toString));
+        assertEquals(Optional.of(expected), ApiAddressParser.parse(text, https).map(Object::toString));
     }
 
     @Test
