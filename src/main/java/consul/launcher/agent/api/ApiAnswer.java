@@ -16,7 +16,7 @@ public sealed interface ApiAnswer<T> {
     String RPC_TIMED_OUT = "i/o deadline reached";
 
     /// The statuses that Consul or the launcher explains. Any other may bring another program's page and secrets.
-    Set<Integer> EXPLAINED = Set.of(200, 400, 413, 429, 500, 503, 507);
+    Set<Integer> EXPLAINED = Set.of(200, 400, 413, 426, 429, 500, 503, 507);
 
     record Ok<T>(T value) implements ApiAnswer<T> {}
 

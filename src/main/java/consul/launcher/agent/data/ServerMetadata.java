@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public final class ServerMetadata {
         } catch (IOException e) {
             // The file is missing before the first start. Consul reports any other failure itself.
             return Optional.empty();
-        } catch (JsonException e) {
+        } catch (JsonException | DateTimeException e) {
             return Optional.of(damaged);
         }
     }

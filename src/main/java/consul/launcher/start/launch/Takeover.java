@@ -48,7 +48,8 @@ final class Takeover {
 
     private final LauncherContext context;
     private final Log changes;
-    private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
+    private final Map<Map.Entry<MetadataSettings, Set<IdentityField>>, IdentityLookup.Result> identities =
+            new HashMap<>();
 
     private @Nullable ConsulClient running;
     private @Nullable VersionPrefetch version;
@@ -80,7 +81,8 @@ final class Takeover {
     }
 
     private IdentityLookup.Result identity(MetadataSettings settings, Set<IdentityField> wanted) {
-        return identities.computeIfAbsent(wanted, _ -> context.metadata().find(settings, wanted));
+        return identities.computeIfAbsent(
+                Map.entry(settings, wanted), _ -> context.metadata().find(settings, wanted));
     }
 
     /// The status of each check by its id; none unless the previous client has reported them a moment ago.

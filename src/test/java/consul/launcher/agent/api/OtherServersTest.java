@@ -94,8 +94,9 @@ final class OtherServersTest {
 
     @Test
     void sendsNoTokenToAnAgentWithoutHttps() throws Exception {
-        assertInstanceOf(ApiAnswer.Refused.class, other().self());
+        ApiAnswer<?> answer = assertInstanceOf(ApiAnswer.Refused.class, other().self());
 
+        assertTrue(answer.describe().contains("no token is sent by plain HTTP"), answer::describe);
         assertEquals(List.of(), tokensAt(plain));
     }
 

@@ -30,6 +30,7 @@ final class ServerMetadataTest {
             {"last_seen_unix":1799395199} | 7d     | old, 168 h
             {"last_seen_unix":9999999999} | -      | fine
             {}                            | -      | damaged
+            {"last_seen_unix":99999999999999999} | - | damaged
             {"last_seen_unix":17          | -      | damaged
             ``                            | -      | damaged
             []                            | -      | damaged
