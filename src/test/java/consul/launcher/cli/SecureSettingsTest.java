@@ -4,11 +4,13 @@ import static consul.launcher.testkit.ClusterSecrets.MANAGEMENT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.common.tls.Pem;
+import consul.launcher.common.tls.PemBlock;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.container.SetupStep;
@@ -338,6 +340,18 @@ final class SecureSettingsTest {
 
         assertEquals(current, Files.readString(generated().file("ca.pem")).strip());
         assertEquals(1, Pem.certificates(retired + current, "a file").size());
+    }
+
+    @Test
+    void namesACertificateFileInTheFormatDer() throws IOException {
+        byte[] der = PemBlock.allOf(variables.getOrDefault("CONSUL_TLS_CA", ""))
+                .getFirst()
+                .bytes();
+        Path file = Files.write(home.resolve("ca.cer"), der);
+
+        TlsException refusal = assertThrows(TlsException.class, () -> Pem.certificates(file));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("DER"), refusal::getMessage);
     }
 
     @ParameterizedTest

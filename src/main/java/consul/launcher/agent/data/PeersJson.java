@@ -1,17 +1,11 @@
 package consul.launcher.agent.data;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.node.TextNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The content of `raft/peers.json` for raft protocol 3.
 public final class PeersJson {
@@ -22,22 +16,7 @@ public final class PeersJson {
     private PeersJson() {}
 
     public static String write(List<Peer> peers) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.setPrettyPrinter(onePeerALine());
-            json.writeStartArray();
-            for (Peer peer : peers) {
-                json.writeStartObject();
-                json.writeStringField("id", peer.id());
-                json.writeStringField("address", peer.address());
-                json.writeBooleanField("non_voter", !peer.voter());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text + "\n";
+        return peers.stream().map(PeersJson::line).collect(Collectors.joining(",\n", "[\n", "\n]\n"));
     }
 
     /// The raft ids; none if the text is damaged.
@@ -50,12 +29,8 @@ public final class PeersJson {
     }
 
     /// The layout must not change: the text is part of a recovery plan's hash, on which all releases must agree.
-    private static DefaultPrettyPrinter onePeerALine() {
-        Separators separators = Separators.createDefaultInstance()
-                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                .withObjectEntrySpacing(Separators.Spacing.AFTER);
-        return new DefaultPrettyPrinter(separators)
-                .withArrayIndenter(new DefaultIndenter("  ", "\n"))
-                .withObjectIndenter(DefaultPrettyPrinter.NopIndenter.instance);
+    private static String line(Peer peer) {
+        return "  {\"id\": %s, \"address\": %s, \"non_voter\": %s}"
+                .formatted(TextNode.valueOf(peer.id()), TextNode.valueOf(peer.address()), !peer.voter());
     }
 }

@@ -13,6 +13,7 @@ import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
+import java.util.List;
 
 /// Gathers the [AgentDiagnosis] from the sources of `ready` and `health`. Writes no file.
 record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole role) {
@@ -23,7 +24,7 @@ record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole ro
             patient = patient.withLeaderRead(agent.readFromLeader(AgentExam.TIMEOUT));
         }
         AgentObservation seen = asReadySees(agent, patient);
-        var probe = new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates());
+        var probe = new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates(), List::of);
         HealthCheck health = new SavedHealth(target).published().orElseGet(() -> check(probe, seen));
         AgentCondition condition = health.condition().state();
         if (role == AgentRole.CLIENT && !seen.hasLeader() && isUnexplained(condition)) {

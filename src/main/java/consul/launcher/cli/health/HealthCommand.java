@@ -76,7 +76,7 @@ public final class HealthCommand implements Callable<Integer> {
             ConsulClient agent = target.client(TIMEOUT);
             AgentObservation seen = new AgentObserver(target, agent).take(RestoreService.DELAY);
             AgentRole role = configured.role().orElse(AgentRole.CLIENT);
-            return new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates())
+            return new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates(), List::of)
                     .find(seen, before);
         } catch (TlsException e) {
             return unasked(new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage())), before);

@@ -3,6 +3,7 @@ package consul.launcher.cli.status;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
+import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.api.TokenCheck;
 import consul.launcher.cli.snapshot.SnapshotAge;
 import consul.launcher.common.protocol.Prerequisite;
@@ -15,7 +16,7 @@ import consul.launcher.watch.protection.ProtectionRules;
 import consul.launcher.watch.protection.ProtectionSetup.Start;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
-import consul.launcher.watch.status.AlarmFactsProbe;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,7 @@ final class ProtectionSurvey {
     }
 
     /// @param recoveryBlockers checks what would block a recovery, and observes the deadline itself
-    void askCluster(
-            ApiAnswer<String> leader, AlarmFactsProbe probe, Supplier<ApiAnswer<Observation>> recoveryBlockers) {
+    void askCluster(ApiAnswer<String> leader, Supplier<ApiAnswer<Observation>> recoveryBlockers) {
         isLeaderless = leader.equals(new ApiAnswer.Ok<>(""));
         if (isLeaderless) {
             return;
@@ -69,13 +69,20 @@ final class ProtectionSurvey {
             return;
         }
         if (setup.agent().asksForSnapshots()) {
-            var failure =
-                    deadline.ask(() -> new ApiAnswer.Ok<>(probe.snapshotRound().filter(round -> !round.holds())));
-            pending.add(new Pending(Protection.SNAPSHOTS, failure));
+            pending.add(new Pending(Protection.SNAPSHOTS, deadline.ask(this::failedRound)));
         }
         if (setup.agent().start() == Start.EXEC && agent.security().managesAcls()) {
             pending.add(new Pending(Protection.ACLS, deadline.ask(this::tokens)));
         }
+    }
+
+    /// Empty also if the catalog can't be read.
+    private ApiAnswer<Optional<Observation>> failedRound() {
+        Optional<String> cause = new SnapshotService(agent, InstantSource.system())
+                .failure()
+                .toOptional()
+                .flatMap(it -> it);
+        return new ApiAnswer.Ok<>(cause.map(Prerequisite.SNAPSHOT_ROUND::fails));
     }
 
     private ApiAnswer<Optional<Observation>> tokens() {

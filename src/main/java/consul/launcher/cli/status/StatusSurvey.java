@@ -99,7 +99,7 @@ final class StatusSurvey {
 
         ApiAnswer<String> leader = pendingLeader.join();
         String leaderAddress = leader.toOptional().orElse("");
-        protections.askCluster(leader, probe, () -> coverage(servers));
+        protections.askCluster(leader, () -> coverage(servers));
         CompletableFuture<Optional<String>> otherCluster =
                 Deadline.inBackground(() -> new ForeignServers(agent, servers.join(), deadline).describe());
         boolean hasLeader = !leaderAddress.isEmpty();

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Reads certificates and private keys from PEM files as Consul does: one file may hold both, and other text.
@@ -58,12 +57,8 @@ public final class Pem {
         List<X509Certificate> certificates = new ArrayList<>();
         for (PemBlock block : PemBlock.allOf(text)) {
             if (!block.isCommentedOut()) {
-                certificates.addAll(decode(block::bytes));
+                certificates.addAll(decode(block));
             }
-        }
-        if (certificates.isEmpty()) {
-            // The file may be in the binary format, DER.
-            certificates.addAll(decode(() -> text.getBytes(StandardCharsets.ISO_8859_1)));
         }
         if (certificates.isEmpty()) {
             throw new TlsException(source + " holds no certificate: " + whyNo("CERTIFICATE", text));
@@ -71,10 +66,10 @@ public final class Pem {
         return certificates;
     }
 
-    /// Empty for bytes that are no certificates.
-    private static List<X509Certificate> decode(Supplier<byte[]> bytes) {
+    /// Empty for a block that is no certificate.
+    private static List<X509Certificate> decode(PemBlock block) {
         try {
-            var in = new ByteArrayInputStream(bytes.get());
+            var in = new ByteArrayInputStream(block.bytes());
             return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                     .map(X509Certificate.class::cast)
                     .toList();
@@ -183,7 +178,7 @@ public final class Pem {
         if (text.contains("CERTIFICATE-----")) {
             return "it has a certificate";
         }
-        return "it has no line BEGIN " + label;
+        return "it has no line BEGIN " + label + (text.charAt(0) == SEQUENCE ? ", and may be in the format DER" : "");
     }
 
     /// Wraps a key of an older format in PKCS#8 (RFC 5208, section 5): a version, the algorithm, and the key as it is.

@@ -1,7 +1,5 @@
 package consul.launcher.common.variable;
 
-import consul.launcher.common.json.Json;
-import consul.launcher.common.json.JsonException;
 import consul.launcher.common.variable.ValueType.Syntax;
 
 /// Removes what editors, environment files and secret stores put around a value. Every variable and every `_FILE` file
@@ -47,16 +45,9 @@ public final class Cleaning {
     }
 
     private static String unquotedDocument(String text) {
-        if (text.startsWith("\"{") && text.endsWith("}\"")) {
-            try {
-                return Json.text(Json.parse(text));
-            } catch (JsonException e) {
-                // The inner quotes aren't escaped.
-                return inner(text);
-            }
-        }
+        boolean isObjectInQuotes = text.startsWith("\"{") && text.endsWith("}\"");
         boolean isQuoted = text.length() > 1 && text.startsWith("'") && text.endsWith("'");
-        return isQuoted || text.equals("\"\"") ? inner(text) : text;
+        return isObjectInQuotes || isQuoted || text.equals("\"\"") ? inner(text) : text;
     }
 
     private static boolean isEnclosed(String text, String quote) {

@@ -45,11 +45,6 @@ public final class DiskRaftCopier implements RaftCopier {
     private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    private enum Pass {
-        EARLY,
-        LAST
-    }
-
     private final DataFiles files;
     /// By the system's clock, as file times are.
     private Instant previousPassBegan = Instant.EPOCH;
@@ -59,16 +54,7 @@ public final class DiskRaftCopier implements RaftCopier {
     }
 
     @Override
-    public void update(String copy, BooleanSupplier isLate) throws IOException {
-        copyRaft(copy, Pass.EARLY, isLate);
-    }
-
-    @Override
-    public void complete(String copy, BooleanSupplier isLate) throws IOException {
-        copyRaft(copy, Pass.LAST, isLate);
-    }
-
-    private void copyRaft(String copy, Pass pass, BooleanSupplier isLate) throws IOException {
+    public void update(String copy, Pass pass, BooleanSupplier isLate) throws IOException {
         Instant began = Instant.now();
         boolean isNew = !files.exists(copy);
         try (HeldDirectory raft = files.openDirectory("raft");

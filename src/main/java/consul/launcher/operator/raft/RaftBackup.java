@@ -1,6 +1,7 @@
 package consul.launcher.operator.raft;
 
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.operator.raft.RaftCopier.Pass;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,9 +26,9 @@ public record RaftBackup(LauncherFiles files, RaftCopier copier, String hash, In
             return;
         }
         discardUnfinished();
-        copier.update(unfinished(), timeout(LONGEST_FIRST_COPY, meanwhile));
+        copier.update(unfinished(), Pass.EARLY, timeout(LONGEST_FIRST_COPY, meanwhile));
         try {
-            copier.update(unfinished(), timeout(LONGEST_LAST_COPY, meanwhile));
+            copier.update(unfinished(), Pass.EARLY, timeout(LONGEST_LAST_COPY, meanwhile));
         } catch (IOException e) {
             throw new IOException(
                     "what Consul still writes to can't be copied in " + LONGEST_LAST_COPY.toSeconds() + " s: "
@@ -39,7 +40,7 @@ public record RaftBackup(LauncherFiles files, RaftCopier copier, String hash, In
     /// With Consul stopped: copies what has changed, and gives the copy its final name.
     public void finish() throws IOException {
         if (!isFinished()) {
-            copier.complete(unfinished(), timeout(LONGEST_LAST_COPY, () -> {}));
+            copier.update(unfinished(), Pass.LAST, timeout(LONGEST_LAST_COPY, () -> {}));
             files.files().rename(unfinished(), LauncherFiles.backup(hash));
         }
     }

@@ -11,11 +11,18 @@ public interface RaftCopier {
     /// HTTP's status "Insufficient Storage".
     int NO_ROOM = 507;
 
-    /// Makes the copy, or brings it up to date. Consul may be running.
+    enum Pass {
+        /// Consul may be running.
+        EARLY,
+        /// Consul is stopped. The copy's directories get the owner and mode of the original's.
+        LAST
+    }
+
+    /// Makes the copy, or brings it up to date.
     ///
     /// @param isLate is asked repeatedly; true ends the copying
     /// @throws IOException also if there is no space or no time for it
-    void update(String copy, BooleanSupplier isLate) throws IOException;
+    void update(String copy, Pass pass, BooleanSupplier isLate) throws IOException;
 
     /// Checks that the disk has room for what Consul writes while it applies `peers.json`: a snapshot of its whole
     /// state, and a new log. On a full disk Consul would crash halfway.
@@ -25,7 +32,4 @@ public interface RaftCopier {
     ///
     /// @return a refusal with [#NO_ROOM] if the agent wasn't asked, because the snapshot could fill its disk
     ApiAnswer<?> keepSnapshot(Agents agents);
-
-    /// The last update, with Consul stopped. The copy's directories then get the owner and mode of the original's.
-    void complete(String copy, BooleanSupplier isLate) throws IOException;
 }

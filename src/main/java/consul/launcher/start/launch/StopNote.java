@@ -14,15 +14,13 @@ record StopNote(LaunchPlan plan, Log log) {
         if (signal.isEmpty() || exitCode != 1 || !plan.keepsData()) {
             return;
         }
-        try {
+        // The launcher must end with Consul's exit code, whatever fails here.
+        log.guard("explaining the stop", () -> {
             if (staysOn(signal)) {
                 log.info("Consul has stopped on " + signal + " without leaving, so this agent stays a member of its"
                         + " cluster; exit code 1 is normal for that");
             }
-        } catch (RuntimeException | Error e) {
-            // The launcher must still end with Consul's exit code.
-            log.bug("explaining the stop", e);
-        }
+        });
     }
 
     /// Whether Consul, by its own settings, stays in the cluster on this signal. An agent that should leave exits with

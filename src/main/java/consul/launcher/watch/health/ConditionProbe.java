@@ -38,11 +38,6 @@ public record ConditionProbe(
     /// (`getWaitTime` in `agent/consul/rpc.go`).
     public static final Duration RPC_TIMEOUT = Duration.ofSeconds(40);
 
-    /// For a caller that knows nothing of the servers' instances.
-    public ConditionProbe(AgentRole role, ConsulClient agent, boolean isFargate, CertificateExpiry certificates) {
-        this(role, agent, isFargate, certificates, List::of);
-    }
-
     /// @param before the state of the health check so far
     public AgentCondition find(AgentObservation seen, HealthCheck before) {
         boolean isStuck = before.admitted() && role == AgentRole.SERVER && isStuck(seen, before);

@@ -1,7 +1,5 @@
 package consul.launcher.watch.status;
 
-import static consul.launcher.common.protocol.Prerequisite.SNAPSHOT_ROUND;
-
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
@@ -11,7 +9,6 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.json.Json;
-import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -72,17 +69,6 @@ public record AlarmFactsProbe(
                 certificateDays(),
                 diskPercent(),
                 Optional.empty());
-    }
-
-    /// Whether the leader's last snapshot round has failed; empty if no snapshots are taken, or the result can't be
-    /// read. Needs a leader.
-    public Optional<Observation> snapshotRound() {
-        if (!setup.asksForSnapshots()) {
-            return Optional.empty();
-        }
-        ApiAnswer<Optional<String>> failure = new SnapshotService(agent, clock).failure();
-        return failure.toOptional()
-                .map(cause -> cause.map(SNAPSHOT_ROUND::fails).orElse(SNAPSHOT_ROUND.holds("no round has failed")));
     }
 
     private boolean hasPlan() {

@@ -116,14 +116,8 @@ final class LauncherFilesTest {
                 public void requireRoomForConsul() {}
 
                 @Override
-                public void update(String copy, BooleanSupplier isLate) throws IOException {
-                    disk.update(copy, isLate);
-                    changed.run();
-                }
-
-                @Override
-                public void complete(String copy, BooleanSupplier isLate) throws IOException {
-                    disk.complete(copy, isLate);
+                public void update(String copy, Pass pass, BooleanSupplier isLate) throws IOException {
+                    disk.update(copy, pass, isLate);
                     changed.run();
                 }
             };

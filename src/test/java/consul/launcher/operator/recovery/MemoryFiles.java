@@ -94,7 +94,7 @@ public class MemoryFiles extends DataFiles implements RaftCopier {
     }
 
     @Override
-    public void update(String copy, BooleanSupplier isLate) throws IOException {
+    public void update(String copy, Pass pass, BooleanSupplier isLate) throws IOException {
         write(copy, "");
     }
 
@@ -105,9 +105,4 @@ public class MemoryFiles extends DataFiles implements RaftCopier {
 
     @Override
     public void requireRoomForConsul() throws IOException {}
-
-    @Override
-    public void complete(String copy, BooleanSupplier isLate) throws IOException {
-        write(copy, "");
-    }
 }

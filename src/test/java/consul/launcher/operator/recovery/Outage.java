@@ -60,15 +60,15 @@ public class Outage implements InProcessLauncher.World, Agents {
 
     public final MemoryFiles disk = new MemoryFiles(new HashMap<>()) {
         @Override
-        public void update(String copy, BooleanSupplier late) throws IOException {
-            Instant end = now.plus(copying);
+        public void update(String copy, Pass pass, BooleanSupplier late) throws IOException {
+            Instant end = pass == Pass.LAST ? now : now.plus(copying);
             while (now.isBefore(end)) {
                 pass(Duration.ofSeconds(5));
                 assertFalse(late.getAsBoolean());
             }
             // The second time little has changed.
             copying = Duration.ZERO;
-            super.update(copy, late);
+            super.update(copy, pass, late);
         }
 
         @Override

@@ -66,7 +66,7 @@ final class ConditionProbeTest {
     @ParameterizedTest
     @CsvSource({"false, WORKING", "true, WAITING"})
     void admitsAClientBeforeARestoreUnlessAnApplicationMayDependOnIt(boolean isFargate, AgentCondition expected) {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate, certificates);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate, certificates, List::of);
 
         assertEquals(expected, probe.find(READY.withRestorePending(true), STARTING));
     }
@@ -230,7 +230,8 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.WAITING,
-                new ConditionProbe(role, agent.open(), false, certificates).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(role, agent.open(), false, certificates, List::of)
+                        .find(AgentObservation.NONE, ADMITTED));
     }
 
     @ParameterizedTest
@@ -260,7 +261,7 @@ final class ConditionProbeTest {
 
         assertEquals(
                 expected,
-                new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates)
+                new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates, List::of)
                         .find(AgentObservation.NONE, ADMITTED));
     }
 
@@ -277,7 +278,8 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.LOCKED_OUT,
-                new ConditionProbe(role, agent.open(), false, certificates).find(AgentObservation.NONE, ADMITTED));
+                new ConditionProbe(role, agent.open(), false, certificates, List::of)
+                        .find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
@@ -287,7 +289,7 @@ final class ConditionProbeTest {
         agent.members = List.of(new Member("s", "10.0.0.2", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
         agent.next.put(LEADER, MockServers.reply(500, "rpc error making call: EOF"));
 
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates, List::of);
         HealthCheck health = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
         assertTrue(health.condition().state().isLockedOut());
@@ -296,14 +298,14 @@ final class ConditionProbeTest {
 
     @Test
     void takesAClosedPortForNoHang() {
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false, certificates);
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false, certificates, List::of);
 
         assertEquals(AgentCondition.API_CLOSED, probe.find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
     void failsAClientThatStaysClosedAsEarlyAsOneThatIsLockedOut() {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false, certificates);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false, certificates, List::of);
 
         HealthCheck closed = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
@@ -312,7 +314,7 @@ final class ConditionProbeTest {
     }
 
     private ConditionProbe server() {
-        return new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates);
+        return new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates, List::of);
     }
 
     private static RaftServer voterAt(String address) {

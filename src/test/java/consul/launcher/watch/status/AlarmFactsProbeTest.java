@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RestoreState;
+import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
-import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.testkit.Command;
@@ -187,7 +187,6 @@ final class AlarmFactsProbeTest {
     @Test
     void reportsNothingAboutSnapshotsWithoutAStoreOrOnAFollower() {
         assertEquals(Optional.empty(), probe().read(writes).snapshotOverdue());
-        assertEquals(Optional.empty(), probe().snapshotRound());
 
         askForSnapshots();
         agent.state = "Follower";
@@ -200,7 +199,9 @@ final class AlarmFactsProbeTest {
         askForSnapshots();
         registerSnapshotService(metaKey, "the bucket is gone");
 
-        assertEquals(Optional.of(worked), probe().snapshotRound().map(Observation::holds));
+        var failure = new SnapshotService(agent.open(), InstantSource.system()).failure();
+
+        assertEquals(Optional.of(worked), failure.toOptional().map(Optional::isEmpty));
     }
 
     /// The authority is valid for 365 days.

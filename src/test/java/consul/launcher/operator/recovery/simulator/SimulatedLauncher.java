@@ -364,19 +364,17 @@ final class SimulatedLauncher {
 
         /// Copying a large directory takes a while; what is left once Consul is stopped is little.
         @Override
-        public void update(String copy, BooleanSupplier late) throws IOException {
-            super.update(copy, late);
+        public void update(String copy, Pass pass, BooleanSupplier late) throws IOException {
+            super.update(copy, pass, late);
+            if (pass == Pass.LAST) {
+                history.step();
+                return;
+            }
             boolean large = history.random.nextInt(4) == 0;
             for (int i = large ? 8 : 0; i >= 0; i--) {
                 history.step();
                 assertFalse(late.getAsBoolean());
             }
-        }
-
-        @Override
-        public void complete(String copy, BooleanSupplier late) throws IOException {
-            super.complete(copy, late);
-            history.step();
         }
 
         @Override
