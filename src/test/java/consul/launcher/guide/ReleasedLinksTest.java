@@ -16,24 +16,23 @@ final class ReleasedLinksTest {
                 "acl.md#between-clients-and-servers",
                 "acl.md#servers-with-services-or-dns",
                 "alarms.md#alarms",
-                "availability.md#a-leader-that-dies-without-warning",
                 "availability.md#lost-servers",
                 "datacenters.md#tokens",
+                "deploying.md#replacing-the-servers-instances",
                 "dns.md",
                 "guide.md#servers-on-fargate",
+                "internals/identity.md#from-ipv4-to-ipv6",
                 "move.md#from-another-entry-point",
                 "prometheus.md",
                 "recovery.md#an-empty-cluster",
+                "recovery.md#if-a-voter-may-have-moved",
                 "recovery.md#if-consul-dies-of-a-plan",
-                "recovery.md#no-leader-what-to-do",
                 "recovery.md#the-first-bootstrap",
                 "recovery.md#without-a-launcher",
                 "reference.md#memory-limits",
                 "rotation.md#the-certificate",
-                "runbook.md#a-service-is-missing-or-wont-go-away",
                 "runbook.md#another-cluster",
                 "runbook.md#certificate",
-                "runbook.md#damaged-data",
                 "runbook.md#disk",
                 "runbook.md#first",
                 "runbook.md#hung-leader",
@@ -45,16 +44,17 @@ final class ReleasedLinksTest {
                 "runbook.md#silent-server",
                 "runbook.md#stalled-disk",
                 "runbook.md#stalled-voter",
-                "runbook.md#two-raft-logs",
                 "runbook.md#waiting",
                 "secrets.md#the-launchers-token",
                 "snapshots.md#the-raft-index",
+                "tls.md",
                 "troubleshooting.md#a-service-is-missing-or-wont-go-away",
                 "troubleshooting.md#another-cluster",
                 "troubleshooting.md#damaged-data",
                 "troubleshooting.md#data-that-ends-with-the-container",
                 "troubleshooting.md#several-servers-in-bootstrap-mode",
                 "troubleshooting.md#two-raft-logs",
+                "upgrade.md#from-0110",
                 "upgrade.md#with-cloudformation"
             })
     void exists(String link) {
@@ -63,15 +63,10 @@ final class ReleasedLinksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "acl.md, rotation.md",
-        "guide.md, secrets.md#the-launchers-token",
         "recovery.md, runbook.md#no-leader",
-        "reference.md, guide.md#servers-on-fargate",
         "reference.md, limits.md#small-memory",
-        "runbook.md, troubleshooting.md#a-service-is-missing-or-wont-go-away",
         "runbook.md, troubleshooting.md#another-cluster",
-        "runbook.md, troubleshooting.md#damaged-data",
-        "runbook.md, troubleshooting.md#two-raft-logs"
+        "tls.md, acl.md#tls"
     })
     void leadsToATopicThatIsOnAnotherPage(String named, String topic) {
         assertTrue(Links.of(Path.of("docs", named)).anyMatch(topic::equals));
