@@ -1,6 +1,6 @@
-"""The program behind bin/module-life: module_life.py TOOLS DIRECTORY RELEASE…
+"""The program behind bin/module-life: module_life.py TOOLS DIRECTORY FORMAT…
 
-DIRECTORY has the module `tried`, and that of each release.
+DIRECTORY has the module `tried`, and the one that writes each format of the state.
 """
 
 import json
@@ -18,7 +18,7 @@ from moto_shim import PORT, REGION, TIMED_OUT, TRIPPED, Json, Shim
 
 TOOLS = Path(sys.argv[1])
 WORK = Path(sys.argv[2])
-RELEASES = sys.argv[3:]
+FORMATS = sys.argv[3:]
 MODULE = "module.consul."
 GROUP = "aws_autoscaling_group.server"
 # A change of it replaces the servers' instances, with their data.
@@ -149,12 +149,12 @@ class Life:
         self.old = Cluster("old", inputs)
         self.new = Cluster("new", inputs | {"tags": TAGS})
         self.built = Cluster("built", inputs)
-        self.released = {release: Cluster(f"from-{release.replace('.', '-')}", inputs) for release in RELEASES}
+        self.stored = {source: Cluster(f"from-{source}", inputs) for source in FORMATS}
         self.bucket = ""
 
     def steps(self) -> list[Callable[[], None]]:
         return [
-            self.the_state_of_each_release_is_upgraded_in_place,
+            self.the_state_of_each_format_is_upgraded_in_place,
             self.a_server_saves_a_snapshot_in_the_bucket,
             self.a_destroy_that_fails_leaves_the_bucket_private,
             self.a_bucket_outside_the_state_stays_protected,
@@ -183,12 +183,12 @@ class Life:
             self.the_module_and_the_image_are_upgraded_in_one_apply,
         ]
 
-    def the_state_of_each_release_is_upgraded_in_place(self) -> None:
+    def the_state_of_each_format_is_upgraded_in_place(self) -> None:
         """The last of these clusters stays for the next steps."""
-        for release in RELEASES[:-1]:
-            self.require_upgrade_in_place(release)
+        for source in FORMATS[:-1]:
+            self.require_upgrade_in_place(source)
             self.old.succeeds("destroy")
-        self.require_upgrade_in_place(RELEASES[-1])
+        self.require_upgrade_in_place(FORMATS[-1])
 
     def a_server_saves_a_snapshot_in_the_bucket(self) -> None:
         self.bucket = aws("s3").list_buckets()["Buckets"][0]["Name"]
@@ -353,29 +353,29 @@ class Life:
 
     def the_module_and_the_image_are_upgraded_in_one_apply(self) -> None:
         image = "registry.example/consul:2"
-        for release, cluster in self.released.items():
-            cluster.use(release)
+        for source, cluster in self.stored.items():
+            cluster.use(source)
             cluster.apply()
             earlier = len(self.ecs.deployed())
             servers, clients = f"{cluster.name}-server", f"{cluster.name}-client"
             self.ecs.slow.add(servers)
-            self.require_upgrade(cluster, release, image=image)
+            self.require_upgrade(cluster, source, image=image)
             deployed = self.ecs.deployed()[earlier:]
-            require(deployed == [servers, clients], f"from {release} it deploys {deployed}")
+            require(deployed == [servers, clients], f"from {source} it deploys {deployed}")
             for service in deployed:
-                require(self.container(service)["image"] == image, f"from {release} {service} lacks the new image")
+                require(self.container(service)["image"] == image, f"from {source} {service} lacks the new image")
 
-    def require_upgrade_in_place(self, release: str) -> None:
-        self.old.use(release)
+    def require_upgrade_in_place(self, source: str) -> None:
+        self.old.use(source)
         self.old.apply()
-        # Since 0.4.0 the circuit breaker is off until the second image. It has to be on, to see whether the upgrade turns it off.
+        # From format 5 on, the circuit breaker is off until the second image. Only then can an upgrade be seen to turn it off.
         if not self.has_circuit_breaker("old-server"):
-            self.old.apply(image=f"registry.example/consul:{release}")
+            self.old.apply(image=f"registry.example/consul:{source}")
         with suspended_processes("old-server"):
-            self.require_upgrade(self.old, release)
+            self.require_upgrade(self.old, source)
 
-    def require_upgrade(self, cluster: Cluster, release: str, **changes: object) -> None:
-        """Takes a cluster of that release to the module `tried` and to the changed inputs, in one apply."""
+    def require_upgrade(self, cluster: Cluster, source: str, **changes: object) -> None:
+        """Takes a cluster of that format to the module `tried` and to the changed inputs, in one apply."""
         servers = f"{cluster.name}-server"
         secrets = self.secrets(servers)
         template, refreshes = described(servers)["LaunchTemplate"], len(self.refreshed)
@@ -383,16 +383,16 @@ class Life:
         cluster.use("tried")
         planned = cluster.planned()
         deleted = [address for address, actions in planned.items() if "delete" in actions]
-        require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {release} it deletes {deleted}")
+        require(all(address.startswith(OF_A_DEPLOYMENT) for address in deleted), f"from {source} it deletes {deleted}")
         # The file that planned() has saved.
         cluster.apply("plan")
-        require(len(self.refreshed) == refreshes, f"from {release} it starts an instance refresh")
+        require(len(self.refreshed) == refreshes, f"from {source} it starts an instance refresh")
         unchanged = LAUNCH_TEMPLATE not in planned and described(servers)["LaunchTemplate"] == template
-        require(unchanged, f"from {release} it changes the launch template")
-        require(self.secrets(servers) == secrets, f"from {release} it changes a secret")
-        require(self.has_circuit_breaker(servers), f"from {release} it leaves the servers without the circuit breaker")
+        require(unchanged, f"from {source} it changes the launch template")
+        require(self.secrets(servers) == secrets, f"from {source} it changes a secret")
+        require(self.has_circuit_breaker(servers), f"from {source} it leaves the servers without the circuit breaker")
         planned = cluster.planned()
-        require(not planned, f"after the upgrade from {release} it plans {planned}")
+        require(not planned, f"after the upgrade from {source} it plans {planned}")
 
     def require_failed_deployment(self, service: str, reason: str, **changes: object) -> None:
         self.ecs.failing.add(service)
