@@ -212,8 +212,7 @@ class Life:
         require(self.is_private() and self.has_snapshots(), "it is public, or empty")
 
     def a_failed_first_deployment_fails_apply(self) -> None:
-        if "existing_bucket" in (WORK / "tried/terraform/variables.tf").read_text():
-            self.new.inputs["existing_bucket"] = {"name": self.bucket}
+        self.new.inputs["existing_bucket"] = {"name": self.bucket}
         self.new.use("tried")
         self.require_failed_deployment("new-server", TIMED_OUT)
 
@@ -234,7 +233,6 @@ class Life:
         require(self.ecs.by_name["new-server"].get("propagateTags") == "SERVICE", "the tasks lack them")
 
     def a_new_cluster_restores_from_the_kept_bucket(self) -> None:
-        require("existing_bucket" in self.new.inputs, "the module can't be given a bucket")
         with self.agents("new", "restoring") as agents:
             agents.output_on_server("consul-launcher", "snapshot", "restore", "--yes", "latest")
             require(agents.output_on_server("consul", "kv", "get", "kept") == "state", "the key has another value")
@@ -242,7 +240,6 @@ class Life:
     def an_instance_resolves_services_and_other_names(self) -> None:
         script = WORK / "user-data"
         script.write_text(self.new.output("dns"))
-        require(script.read_text(), "the module has no script for that")
         words = ["bin/lib/module/resolve-on-instance", str(script), "consul.service.consul", "vpc.example"]
         with self.agents("new", "resolving") as agents:
             found = agents.output_of(lambda: subprocess.run(words, capture_output=True, text=True, check=False))
@@ -274,7 +271,6 @@ class Life:
             self.new.apply()
 
     def a_standby_client_gets_only_what_has_worked_in_the_first(self) -> None:
-        require("standby_client" in (WORK / "tried/terraform/variables.tf").read_text(), "the module has no standby")
         first, second = "new-client", "new-client-standby"
         self.require_failed_deployment(first, TIMED_OUT, standby_client=True)
         require(second not in self.ecs.by_name, "it is created beside a failed deployment")

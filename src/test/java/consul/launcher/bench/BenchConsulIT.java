@@ -30,22 +30,13 @@ final class BenchConsulIT {
     }
 
     @Test
-    void offersThePartsOfEarlierReleases() {
-        String usage = bench("--help").exits(64).stderr();
-
-        for (String part : List.of("start", "metadata", "memory", "image", "drill", "fleet")) {
-            assertTrue(usage.contains("\n  " + part + " "), usage);
-        }
-    }
-
-    @Test
     void measuresTheStartWithASlowMetadataServiceAndWritesItsGoals() throws IOException {
         Files.createDirectories(root.resolve("docs/internals"));
         for (String page : List.of("README.md", "docs/internals/benchmarks.md", "docs/internals/figures.md")) {
             Files.copy(Path.of(page), root.resolve(page));
         }
 
-        String table = bench("metadata", "--rounds", "1").exits(0).stdout();
+        String table = bench("start", "--rounds", "1").exits(0).stdout();
 
         assertTrue(table.contains("| after 50 ms |"), table);
         assertTrue(table.contains("with a real `consul version` |"), table);

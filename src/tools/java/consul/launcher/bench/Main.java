@@ -41,8 +41,6 @@ public final class Main {
                 case "--all" -> parts.addAll(PARTS);
                 case "--rounds" -> rounds = Integer.parseInt(args[++i]);
                 case "--idle" -> idle = Duration.ofSeconds(Long.parseLong(args[++i]));
-                // The table of that part has the delays of the metadata service.
-                case "metadata" -> parts.add("start");
                 default -> parts.add(args[i]);
             }
         }
@@ -58,7 +56,6 @@ public final class Main {
             System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
             System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
             System.err.println("  state    snapshot, restore, catch-up and recovery with 60 and 600 MB; ten minutes");
-            System.err.println("  metadata the same as start");
             System.exit(64);
         }
         Path document = Path.of(args[2], "docs/internals/benchmarks.md");

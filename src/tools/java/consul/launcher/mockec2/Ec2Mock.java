@@ -40,9 +40,6 @@ public final class Ec2Mock implements AutoCloseable {
     /// More than a test's fleet opens at once.
     private static final int BACKLOG = 512;
 
-    /// The path that the health check in earlier releases of compose.yaml asks for.
-    private static final String HEALTH_CHECK = "/_mock/fleet";
-
     /// A call that was answered, or will never be.
     ///
     /// @param caller the instance's id, or empty
@@ -245,10 +242,6 @@ public final class Ec2Mock implements AutoCloseable {
                 return;
             }
             String path = exchange.getRequestURI().getPath();
-            if (path.equals(HEALTH_CHECK)) {
-                Answer.text("ok\n").send(exchange);
-                return;
-            }
             Api called = Api.of(path, header(exchange, "Authorization"));
             // On loopback all callers come from 127.0.0.1, so the address that they connect to decides first.
             Optional<Instance> caller = caller(local)

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 /// The resolver of one instance on loopback, with the configuration that a `forward-dns.sh` writes. It forwards
 /// `.consul` to the agent at its own address, and resolves no other name. It needs no root.
 ///
-/// Today's script needs unbound, which `bin/lib/fetch/unbound` provides. That of commit 53bc0e2 needs `dnsmasq`
-/// on `PATH`: `bin/lib/setup dnsmasq:dnsmasq-base`.
+/// It is unbound, which `bin/lib/fetch/unbound` provides.
 public final class Resolver implements AutoCloseable {
 
     private static final int PORT = 8653;
@@ -47,13 +46,12 @@ public final class Resolver implements AutoCloseable {
                 io(() -> Files.createDirectories(directory)).toAbsolutePath().resolve("resolver.conf");
         Path log = file.resolveSibling("resolver.log");
         io(() -> Files.deleteIfExists(log));
-        Command command = text.contains("dnsmasq") ? dnsmasq(text, address, file) : unbound(enter, text, address, file);
 
-        Running program = command.to(log).start();
+        Running program = unbound(enter, text, address, file).to(log).start();
         try {
             Eventually.until(
                     () -> "the resolver's start: " + Unchecked.read(log),
-                    () -> Unchecked.read(log).matches("(?s).*(start of service|started, version).*"));
+                    () -> Unchecked.read(log).contains("start of service"));
         } catch (AssertionError e) {
             program.close();
             throw e;
@@ -62,7 +60,7 @@ public final class Resolver implements AutoCloseable {
     }
 
     private static Command unbound(List<String> enter, String script, String address, Path file) {
-        String settings = hereDocument(script, "server:", OF_THE_INSTANCE).replace("127.0.0.1@", address + "@");
+        String settings = settings(script).replace("127.0.0.1@", address + "@");
         // Without a zone for all other names, unbound would ask the internet's root servers. Port 1 is closed.
         String here = """
                 server:
@@ -102,19 +100,12 @@ public final class Resolver implements AutoCloseable {
         return check.run().exitCode() == 0;
     }
 
-    private static Command dnsmasq(String script, String address, Path file) {
-        String settings = hereDocument(script, "server=", List.of("resolv-file="));
-        io(() -> Files.writeString(file, settings.replace("127.0.0.1#", address + "#")));
-        List<String> here = List.of("--listen-address=" + address, "--port=" + PORT, "--bind-interfaces");
-        return Command.of("dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "--conf-file=" + file, here);
-    }
-
-    /// The script's lines from the first that begins with `first` up to `END`, but for those of some settings.
-    private static String hereDocument(String script, String first, List<String> without) {
+    /// The script's here-document with unbound's settings, without those of the instance.
+    private static String settings(String script) {
         return script.lines()
-                .dropWhile(line -> !line.startsWith(first))
+                .dropWhile(line -> !line.startsWith("server:"))
                 .takeWhile(line -> !line.equals("END"))
-                .filter(line -> without.stream().noneMatch(line.strip()::startsWith))
+                .filter(line -> OF_THE_INSTANCE.stream().noneMatch(line.strip()::startsWith))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 

@@ -60,9 +60,9 @@ final class ClientDeployment implements AutoCloseable {
         stage.report().figure("with an HTTP check", longestAbsence(listedByHttp));
     }
 
-    /// With Patroni's defaults. A revision without a standby is played without one.
+    /// With Patroni's defaults.
     void playWithStandby(String managementToken) {
-        form(ServiceTemplate.ofStandby(launcher), Pace.SLOWEST);
+        form(Optional.of(ServiceTemplate.ofStandby(launcher)), Pace.SLOWEST);
         deploy(startPatroni(managementToken, Patroni.Settings.DEFAULTS));
         stage.report()
                 .figure(
@@ -77,7 +77,7 @@ final class ClientDeployment implements AutoCloseable {
 
     /// The new revision trusts another authority, which only shows when its Consul runs.
     void playBadRevision() {
-        form(Optional.of(ServiceTemplate.ofStandby(launcher).orElseThrow()), Pace.FAST);
+        form(Optional.of(ServiceTemplate.ofStandby(launcher)), Pace.FAST);
         String authority = "CONSUL_TLS_CA";
         String right = clients.getFirst().environment().getOrDefault(authority, "");
         stage.starter()

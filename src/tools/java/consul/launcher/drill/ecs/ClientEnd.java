@@ -60,7 +60,7 @@ record ClientEnd(Stage stage, EcsService clients, LocalAgent client) {
         String service;
         try (Heartbeats application = startApplication()) {
             service = application.service();
-            stage.faults().letPass(clients.template().restartAttemptPeriod().orElse(Duration.ZERO));
+            stage.faults().letPass(clients.template().restartAttemptPeriod());
             endConsul("KILL", "the API is back after a crash");
             clients.awaitHealthy();
             stage.until("the launcher to see that", this::isHealthy);

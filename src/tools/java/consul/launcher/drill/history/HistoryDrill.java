@@ -41,9 +41,7 @@ public final class HistoryDrill {
     /// Between two writes of a thread, and two polls: many histories share the processors.
     static final Duration PACE = Duration.ofMillis(500);
 
-    /// The second wording is that of releases up to 0.5.0.
-    private static final Pattern WAITS_FOR_PERSON =
-            Pattern.compile("won't apply this plan by itself|By the launcher itself: no");
+    private static final String WAITS_FOR_PERSON = "won't apply this plan by itself";
 
     private static final Pattern OUTDATED = Pattern.compile("Next: terminate (i-\\w+)");
 
@@ -230,7 +228,7 @@ public final class HistoryDrill {
     private void followAdvice(HistoryFaults hands) {
         for (LocalAgent server : stage.servers()) {
             Running.Finished advice = stage.cluster().ask(server, "recovery", "plan");
-            if (WAITS_FOR_PERSON.matcher(advice.stdout()).find()) {
+            if (advice.stdout().contains(WAITS_FOR_PERSON)) {
                 stepsOfPerson.add("applies a plan");
                 Running.Finished said = stage.cluster().ask(server, "recovery", "apply", "--yes", "--accept-loss=any");
                 stage.report().note("a person applies the plan on " + server + ", with exit code " + said.exitCode());

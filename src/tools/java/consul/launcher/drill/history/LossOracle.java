@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 /// @param ofRestore the time whose writes a restore may have lost; empty in a history without a restore
 record LossOracle(Stage stage, Duration limit, Optional<Window> ofRestore) {
 
-    /// Releases up to 0.5.0 write ", until".
-    private static final Pattern BOUND = Pattern.compile("Loss: at most (\\d+) s .*?terminated(?: at|, until) (\\S+Z)");
+    private static final Pattern BOUND = Pattern.compile("Loss: at most (\\d+) s .*?terminated at (\\S+Z)");
 
     private static final String NO_BOUND = "Loss: unknown";
 

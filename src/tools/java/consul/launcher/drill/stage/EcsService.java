@@ -201,9 +201,7 @@ public final class EcsService implements AutoCloseable {
     }
 
     private boolean isRestarted(Duration lifetime) {
-        return template.restartAttemptPeriod()
-                .filter(period -> lifetime.compareTo(period) >= 0)
-                .isPresent();
+        return lifetime.compareTo(template.restartAttemptPeriod()) >= 0;
     }
 
     private Duration gap() {

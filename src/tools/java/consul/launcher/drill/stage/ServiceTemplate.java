@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Unchecked;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,7 +15,7 @@ import java.util.TreeMap;
 ///
 /// @param environment without the variables that name a cluster, since each scenario has its own
 /// @param check the health check's line of shell
-/// @param restartAttemptPeriod for how long a container must have run to be restarted; empty without a `restartPolicy`
+/// @param restartAttemptPeriod for how long a container must have run to be restarted
 public record ServiceTemplate(
         Map<String, String> environment,
         String check,
@@ -26,7 +24,7 @@ public record ServiceTemplate(
         Duration startPeriod,
         int retries,
         Duration stopTimeout,
-        Optional<Duration> restartAttemptPeriod,
+        Duration restartAttemptPeriod,
         int minimumHealthyPercent) {
 
     private static final Set<String> OF_THE_CLUSTER =
@@ -37,10 +35,9 @@ public record ServiceTemplate(
         return of(launcher, role.name().toLowerCase(Locale.ROOT));
     }
 
-    /// That of the standby client; empty for a revision without one.
-    public static Optional<ServiceTemplate> ofStandby(Path launcher) {
-        boolean exists = Files.exists(launcher.resolveSibling("docs/examples/client-standby-task.json"));
-        return exists ? Optional.of(of(launcher, "client-standby")) : Optional.empty();
+    /// That of the standby client.
+    public static ServiceTemplate ofStandby(Path launcher) {
+        return of(launcher, "client-standby");
     }
 
     private static ServiceTemplate of(Path launcher, String example) {
@@ -64,11 +61,9 @@ public record ServiceTemplate(
                 Duration.ofSeconds(check.required("startPeriod").asInt()),
                 check.required("retries").asInt(),
                 Duration.ofSeconds(container.required("stopTimeout").asInt()),
-                container
-                        .optional("restartPolicy")
-                        .filter(policy -> policy.required("enabled").asBoolean())
-                        .map(policy -> Duration.ofSeconds(
-                                policy.required("restartAttemptPeriod").asInt())),
+                Duration.ofSeconds(container
+                        .requiredAt("/restartPolicy/restartAttemptPeriod")
+                        .asInt()),
                 service.requiredAt("/deploymentConfiguration/minimumHealthyPercent")
                         .asInt());
     }
@@ -87,7 +82,7 @@ public record ServiceTemplate(
                 startPeriod.dividedBy(factor),
                 retries,
                 stopTimeout,
-                restartAttemptPeriod.map(period -> period.dividedBy(factor)),
+                restartAttemptPeriod.dividedBy(factor),
                 minimumHealthyPercent);
     }
 
