@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// What the shipped task definition and service of a role say, as far as the drill plays it.
 ///
@@ -55,7 +56,7 @@ public record ServiceTemplate(
         JsonNode check = container.required("healthCheck");
         return new ServiceTemplate(
                 environment,
-                check.requiredAt("/command/1").asText(),
+                shellLine(check.required("command")),
                 Duration.ofSeconds(check.required("interval").asInt()),
                 Duration.ofSeconds(check.required("timeout").asInt()),
                 Duration.ofSeconds(check.required("startPeriod").asInt()),
@@ -66,6 +67,11 @@ public record ServiceTemplate(
                         .asInt()),
                 service.requiredAt("/deploymentConfiguration/minimumHealthyPercent")
                         .asInt());
+    }
+
+    /// The words behind `CMD` or `CMD-SHELL`. Those of the examples need no quotes.
+    private static String shellLine(JsonNode command) {
+        return command.valueStream().skip(1).map(JsonNode::asText).collect(Collectors.joining(" "));
     }
 
     private static JsonNode read(Path file) {
