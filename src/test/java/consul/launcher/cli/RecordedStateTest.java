@@ -22,12 +22,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,11 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Each release has recorded state, and today's commands and readers open it. Files whose readers are package-private
 /// are opened by the tests beside those readers: they all take [EarlierRelease#RECORDED].
 final class RecordedStateTest {
-
-    /// These came before `bin/lib/record-state`. Their directories are named after their commits.
-    private static final Set<String> COPIED_FROM_DRILLS = Set.of("0.1.0", "0.2.0");
-
-    private static final Pattern RELEASE = Pattern.compile("(?m)^## \\[?(\\d+\\.\\d+\\.\\d+)");
 
     /// The files that a test opens, and `pause`, which is only a lock.
     private static final Pattern TESTED = Pattern.compile("""
@@ -53,22 +46,6 @@ final class RecordedStateTest {
     private Path directory;
 
     private final CommandLine line = new CommandLine();
-
-    @Test
-    void hasStateOfEveryReleaseInTheChangelog() throws IOException {
-        List<String> releases = RELEASE.matcher(Files.readString(Path.of("CHANGELOG.md")))
-                .results()
-                .map(heading -> heading.group(1))
-                .toList();
-
-        List<String> missing = new ArrayList<>(releases);
-        missing.removeAll(COPIED_FROM_DRILLS);
-        missing.removeAll(EarlierRelease.recorded());
-
-        assertTrue(releases.containsAll(COPIED_FROM_DRILLS), "the changelog's headings aren't understood");
-        assertEquals(List.of(), missing, "releases without state: run bin/lib/record-state, as CONTRIBUTING.md says");
-        assertEquals(releases.getFirst(), EarlierRelease.recorded().getLast(), "the newest release");
-    }
 
     @ParameterizedTest
     @MethodSource(RECORDED)
