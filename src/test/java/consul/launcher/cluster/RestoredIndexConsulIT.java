@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class RestoredIndexConsulIT extends WithSnapshots {
     private static final String WARNING = "32 bits";
 
-    /// As release 0.4.0 derived it from the clock.
+    /// As in a cluster that format 5 has restored, which derived it from the clock.
     private static final long RAISED_INDEX = 3_000_000_000_000L;
 
     @Test

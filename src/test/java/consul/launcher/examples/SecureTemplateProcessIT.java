@@ -35,7 +35,7 @@ final class SecureTemplateProcessIT {
 
     @Test
     void replacesNoInstanceOfAnExistingStack() {
-        JsonNode existing = resources("src/test/resources/earlier-releases/f3ecaa7/cluster.yaml");
+        JsonNode existing = resources("src/test/resources/formats/2/cluster.yaml");
 
         assertEquals(withoutHarmlessSettings(existing), withoutHarmlessSettings(resources(TEMPLATE)));
     }

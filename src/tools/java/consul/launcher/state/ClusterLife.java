@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 /// The life of a cluster in which the launcher writes its files: the bootstrap, snapshots, a recovery from a lost
-/// majority, and a restore after the loss of all servers. It uses only what every release since 0.3.0 has.
+/// majority, and a restore after the loss of all servers.
 ///
 /// The tests of the recorded state know these instances and this order of events.
 final class ClusterLife {

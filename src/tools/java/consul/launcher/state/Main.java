@@ -11,7 +11,7 @@ public final class Main {
 
     private Main() {}
 
-    /// @param args the release's `consul-launcher`, Consul, and a work directory, which gets the result as `state`
+    /// @param args `consul-launcher`, Consul, and a work directory, which gets the result as `state`
     public static void main(String[] args) throws IOException {
         Path work = Path.of(args[2]).toAbsolutePath();
         var copies = new StateCopies(work);

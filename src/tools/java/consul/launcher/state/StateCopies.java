@@ -11,7 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Copies a release's files into the directory `state`. The only change is that `/consul/data` and `/snapshots` replace
+/// Copies the launcher's files into the directory `state`. The only change is that `/consul/data` and `/snapshots`
+/// replace
 /// the paths of this machine.
 ///
 /// @param work the directory that has `state`

@@ -1,4 +1,4 @@
-/// Records the state that a release writes, for the tests of later releases.
+/// Records a format of the stored state, which all later code must open.
 @NullMarked
 package consul.launcher.state;
 

@@ -7,7 +7,7 @@ public enum IpStack {
     SINGLE,
     /// Both addresses. The agent advertises IPv6, which is the launcher's choice for a new server.
     DUAL,
-    /// Both addresses. The agent advertises IPv4, as does a server with the data of release 0.6.0.
+    /// Both addresses. The agent advertises IPv4, as does a server whose data has that address.
     DUAL_AT_IPV4;
 
     /// The IPv6 address that goes with an address of 127.0.0.0/8, as Consul writes it. Each /24 has a /64.

@@ -115,7 +115,7 @@ public final class LocalCluster implements AutoCloseable {
         return launcher;
     }
 
-    /// Gives an instance another `consul-launcher`, such as that of an earlier release.
+    /// Gives an instance another `consul-launcher`, such as that of another revision.
     public void useLauncher(LocalAgent.Spec spec, Path other) {
         otherLaunchers.put(spec, other.toAbsolutePath());
     }

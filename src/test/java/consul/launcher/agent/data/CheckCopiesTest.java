@@ -135,7 +135,7 @@ final class CheckCopiesTest {
     }
 
     @Test
-    void removesTheMarksOfAHandoverThatAnOlderReleaseHasFinished() throws IOException {
+    void removesTheMarksWhoseCopiesAreGone() throws IOException {
         copies.keep(checks);
         for (StoredCheck check : checks) {
             Files.delete(data.resolve("launcher/check-" + check.file()));

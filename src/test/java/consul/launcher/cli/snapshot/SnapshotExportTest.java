@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.SnapshotName;
-import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.SnapshotFile;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
@@ -52,9 +52,9 @@ final class SnapshotExportTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void readsTheSnapshotsOfAnEarlierRelease(String release) throws IOException {
-        EarlierRelease.copy(release + "/store", store);
+    @MethodSource(RecordedFormat.SINCE_4)
+    void readsTheSnapshotsOfEachFormat(int format) throws IOException {
+        RecordedFormat.copy(format + "/store", store);
         String first = Unchecked.list(store).getFirst().getFileName().toString();
 
         assertEquals(List.of(), keys(first));

@@ -97,7 +97,7 @@ final class OwnLogTest {
     }
 
     @Test
-    void believesNoTimeThatAnEarlierReleaseWrote() throws IOException {
+    void believesNoTimeOfAFormatBefore4() throws IOException {
         it.files.write("launcher/complete", it.now + "\n");
         it.files.write("launcher/ledger", RecoveryLedger.EMPTY.complete(it.now).text());
         LedgerFile ledger = new LedgerFile(it.files, it.log);

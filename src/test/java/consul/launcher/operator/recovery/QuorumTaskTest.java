@@ -654,7 +654,7 @@ final class QuorumTaskTest {
         assertFalse(it.pollUntil(launcher, () -> !launcher.hasOperator()));
     }
 
-    /// A power failure can empty `launcher/caught-up`, and the first release didn't write that file.
+    /// A power failure can empty `launcher/caught-up`, and formats before 4 lack that file.
     @Test
     void asksTheOthersForTheWholeConfirmationTimeAfterARestartWithData() {
         it.mode = RecoveryMode.ADVISE;

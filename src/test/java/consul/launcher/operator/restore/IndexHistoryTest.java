@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.operator.restore.RestoreIndex.Target;
 import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.SnapshotName;
-import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,11 +113,11 @@ final class IndexHistoryTest {
         log.assertHas("until the next snapshot");
     }
 
-    /// Releases before 0.5.0 have no note, so their newest snapshot counts.
+    /// Formats before 6 have no note, so their newest snapshot counts.
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void goesOnAboveTheIndexThatAnEarlierReleaseRestored(String release) throws IOException {
-        EarlierRelease.copy(release + "/store", directory);
+    @MethodSource(RecordedFormat.SINCE_4)
+    void goesOnAboveTheRestoredIndexOfEachFormat(int format) throws IOException {
+        RecordedFormat.copy(format + "/store", directory);
         SnapshotName newest = new FileSnapshotStore(directory).list().getFirst().name();
         Path note = directory.resolve("restored-index");
         long noted = Files.exists(note) ? Long.parseLong(Files.readString(note).split(" ", -1)[0]) : 0;

@@ -9,8 +9,8 @@ import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.HeldSnapshots;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoredSnapshot;
-import consul.launcher.testkit.EarlierRelease;
 import consul.launcher.testkit.FakeAgent;
+import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,9 +95,9 @@ final class SnapshotExpiryTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void holdsTheSnapshotThatAnEarlierReleaseHeld(String release, @TempDir Path directory) throws IOException {
-        EarlierRelease.copy(release + "/store", directory);
+    @MethodSource(RecordedFormat.SINCE_4)
+    void holdsTheHeldSnapshotOfEachFormat(int format, @TempDir Path directory) throws IOException {
+        RecordedFormat.copy(format + "/store", directory);
         store = new FileSnapshotStore(directory);
         SnapshotName oldest = store.list().getLast().name();
 

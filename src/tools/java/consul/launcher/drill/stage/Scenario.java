@@ -66,7 +66,7 @@ public enum Scenario {
     SECURE_TO_STRICT("2 of 3 servers are lost, and only their replacements are strict"),
     SECURE_FROM_STRICT("2 of 3 strict servers are lost, and their replacements aren't strict"),
     SECURE_NEW_TOKEN("2 of 3 servers are lost, and their replacements have a new agent token"),
-    SECURE_WIDE_POLICY("a restore brings an earlier release's policy back, and the leader narrows it again"),
+    SECURE_WIDE_POLICY("a restore brings a snapshot's wider policy back, and the leader narrows it again"),
     SECURE_RESTORED("with ACLs and TLS, all servers are lost, and the new ones have other tokens than the snapshot"),
     SECONDARY("a secondary datacenter is deployed, recovered and restored: the primary's ACLs stay as they are"),
     SECURE_RUNNING("under ECS a running cluster gets ACLs, TLS and a gossip key by three deployments"),

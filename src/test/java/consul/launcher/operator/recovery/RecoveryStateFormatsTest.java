@@ -12,7 +12,7 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
-import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What earlier releases left in the data directory opens whole.
-final class EarlierRecoveryStateTest {
+/// What a recovery of each format has left in the data directory opens whole.
+final class RecoveryStateFormatsTest {
 
     private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
 
@@ -39,12 +39,12 @@ final class EarlierRecoveryStateTest {
     private final RecordedLog said = new RecordedLog();
 
     private LauncherFiles open(String state) {
-        EarlierRelease.copy(state, data);
+        RecordedFormat.copy(state, data);
         return new LauncherFiles(data);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start", "b7f0af3/start"})
+    @ValueSource(strings = {"1/start", "2/start", "3/start"})
     void readsEveryFactOfTheLedgerAndWritesItTheSameWay(String state) throws IOException {
         RecoveryLedger ledger = LedgerFile.read(open(state)).asOf(LATER);
 
@@ -58,9 +58,9 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void loadsARecordedLedgerWhole(String release) throws IOException {
-        LauncherFiles files = open(release + "/start");
+    @MethodSource(RecordedFormat.SINCE_4)
+    void loadsARecordedLedgerWhole(int format) throws IOException {
+        LauncherFiles files = open(format + "/start");
         String written = Files.readString(files.path(LauncherFiles.LEDGER));
         LedgerFile file = new LedgerFile(files, said.log());
 
@@ -76,9 +76,9 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void readsARecordedReportAndProgressWhole(String release) throws IOException {
-        LauncherFiles files = open(release + "/start");
+    @MethodSource(RecordedFormat.SINCE_4)
+    void readsARecordedReportAndProgressWhole(int format) throws IOException {
+        LauncherFiles files = open(format + "/start");
         String written = Files.readString(files.path(LauncherFiles.REPORT));
         OutageReport report = OutageReport.read(files).orElseThrow();
 
@@ -87,18 +87,18 @@ final class EarlierRecoveryStateTest {
         assertEquals(written, Files.readString(files.path(LauncherFiles.REPORT)));
         assertEquals(
                 Optional.of(new ApplyProgress(report.plan().orElseThrow(), ApplyProgress.Stage.VERIFIED, "")),
-                ApplyProgress.read(open(release + "/recovered")));
+                ApplyProgress.read(open(format + "/recovered")));
     }
 
     @Test
     void readsTheLastContactWithALeader() throws IOException {
         assertEquals(
                 Optional.of(Instant.parse("2026-12-25T01:26:49.381157134Z")),
-                open("f3ecaa7/start").lastContact());
+                open("2/start").lastContact());
     }
 
     @ParameterizedTest
-    @CsvSource({"f103fcc/start, 91a1f1b87cee", "f3ecaa7/start, 4a8a92dffc03", "b7f0af3/start, ce7c677efe66"})
+    @CsvSource({"1/start, 91a1f1b87cee", "2/start, 4a8a92dffc03", "3/start, ce7c677efe66"})
     void readsOwnerAndPlanAndContinuesTheAuditLog(String state, String hash) throws IOException {
         LauncherFiles files = open(state);
 
@@ -112,13 +112,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "f103fcc/copy, COPY",
-        "f103fcc/write, WRITE",
-        "f103fcc/start, START",
-        "f3ecaa7/start, START",
-        "b7f0af3/start, START"
-    })
+    @CsvSource({"1/copy, COPY", "1/write, WRITE", "1/start, START", "2/start, START", "3/start, START"})
     void showsAndTakesBackARecoveryThatWasCutOff(String state, String step) throws IOException {
         LauncherFiles files = open(state);
         String status = new RecoveryStatusText(files, () -> LATER).directory(Enum::name);
@@ -134,7 +128,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f103fcc/copy", "f103fcc/write", "f103fcc/start", "f3ecaa7/start", "b7f0af3/start"})
+    @ValueSource(strings = {"1/copy", "1/write", "1/start", "2/start", "3/start"})
     void startsWithAPeersJsonThatAPersonWroteAfterwards(String state) throws IOException {
         LauncherFiles files = open(state);
         Files.writeString(data.resolve("raft/peers.json"), "[]");
@@ -146,9 +140,9 @@ final class EarlierRecoveryStateTest {
 
     @ParameterizedTest
     @CsvSource({
-        "f103fcc/start, 9c43676a-5465-6995-057b-5563dfd82636",
-        "f3ecaa7/start, 6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636",
-        "b7f0af3/start, e31086f5-b8c5-a0b2-a7b0-6e01894fc5b7"
+        "1/start, 9c43676a-5465-6995-057b-5563dfd82636",
+        "2/start, 6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636",
+        "3/start, e31086f5-b8c5-a0b2-a7b0-6e01894fc5b7"
     })
     void keepsAPlanThatConsulTookInForItsVerification(String state, String voter) throws IOException {
         LauncherFiles files = open(state);
@@ -161,7 +155,7 @@ final class EarlierRecoveryStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f103fcc/start", "f3ecaa7/start"})
+    @ValueSource(strings = {"1/start", "2/start"})
     void showsEveryLineOfTheReport(String state) throws IOException {
         LauncherFiles files = open(state);
         String written = Files.readString(files.path(LauncherFiles.REPORT));
@@ -177,7 +171,7 @@ final class EarlierRecoveryStateTest {
 
     @Test
     void readsEveryMemberOfAReportInJson() throws IOException {
-        LauncherFiles files = open("b7f0af3/start");
+        LauncherFiles files = open("3/start");
         String written = Files.readString(files.path(LauncherFiles.REPORT));
 
         OutageReport.read(files).orElseThrow().write(files);
@@ -187,7 +181,7 @@ final class EarlierRecoveryStateTest {
 
     /// It rested on heartbeats, so it may be later than the last entry of the log.
     @ParameterizedTest
-    @ValueSource(strings = {"f3ecaa7/start", "b7f0af3/start"})
+    @ValueSource(strings = {"2/start", "3/start"})
     void boundsNoLossByTheMarkOfCompleteness(String state) throws IOException {
         LauncherFiles files = open(state);
         LedgerFile ledger = new LedgerFile(files, said.log());
@@ -201,7 +195,7 @@ final class EarlierRecoveryStateTest {
     /// The hash names the backup and the mark of a fatal plan, and servers of two releases must agree on it.
     @Test
     void makesTheSameHashAndPeersJsonOfTheSamePlan() throws IOException {
-        LauncherFiles files = open("f3ecaa7/start");
+        LauncherFiles files = open("2/start");
         RecoveryLedger ledger = LedgerFile.read(files);
         RaftServer own = new RaftServer("6cf2abff-8b8c-b2d6-9c9a-16d78bdfb636", "127.0.101.11:8300", true);
         RaftStats raft = Scene.raft(

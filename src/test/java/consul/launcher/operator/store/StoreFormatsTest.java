@@ -2,7 +2,7 @@ package consul.launcher.operator.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The store of snapshots that an earlier release wrote opens whole.
-final class EarlierStoreTest {
+/// The store of snapshots opens whole in each format.
+final class StoreFormatsTest {
 
     /// The instances of the cluster that restored a snapshot from a recorded store.
     private static final Set<String> LAST_SERVERS =
@@ -27,12 +27,12 @@ final class EarlierStoreTest {
 
     @ParameterizedTest
     @CsvSource({
-        "f3ecaa7/store, 2026-12-25T01:28:30Z, 1502, 1.8.7, 1e5b3adfb648e2d9",
-        "b7f0af3/store, 2026-12-25T22:50:03Z, 880, 1.23.0, d93db2dc2baa4d96"
+        "2/store, 2026-12-25T01:28:30Z, 1502, 1.8.7, 1e5b3adfb648e2d9",
+        "3/store, 2026-12-25T22:50:03Z, 880, 1.23.0, d93db2dc2baa4d96"
     })
     void listsEverySnapshot(String store, Instant time, long index, String version, String checksum)
             throws IOException {
-        EarlierRelease.copy(store, directory);
+        RecordedFormat.copy(store, directory);
         List<String> names = Files.readAllLines(directory.resolve("names"));
         for (String name : names) {
             Files.createFile(directory.resolve(name));
@@ -49,9 +49,9 @@ final class EarlierStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"f3ecaa7/store, cluster", "f3ecaa7/store, restore", "b7f0af3/store, cluster"})
+    @CsvSource({"2/store, cluster", "2/store, restore", "3/store, cluster"})
     void readsTheMarkersAndWritesThemTheSameWay(String store, String name) throws IOException {
-        EarlierRelease.copy(store, directory);
+        RecordedFormat.copy(store, directory);
         Optional<String> text = new FileSnapshotStore(directory).readText(name);
 
         List<ClusterMarker> markers = ClusterMarker.read(text);
@@ -62,9 +62,9 @@ final class EarlierStoreTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void readsTheOwnerOfARecordedStore(String release) throws IOException {
-        EarlierRelease.copy(release + "/store", directory);
+    @MethodSource(RecordedFormat.SINCE_4)
+    void readsTheOwnerOfARecordedStore(int format) throws IOException {
+        RecordedFormat.copy(format + "/store", directory);
         FileSnapshotStore store = new FileSnapshotStore(directory);
         String written = Files.readString(directory.resolve("cluster"));
 
@@ -77,9 +77,9 @@ final class EarlierStoreTest {
     }
 
     @ParameterizedTest
-    @MethodSource(EarlierRelease.RECORDED)
-    void findsTheClaimOfARecordedRestore(String release) throws IOException {
-        EarlierRelease.copy(release + "/store", directory);
+    @MethodSource(RecordedFormat.SINCE_4)
+    void findsTheClaimOfARecordedRestore(int format) throws IOException {
+        RecordedFormat.copy(format + "/store", directory);
 
         List<ClusterMarker> claims = ClusterMarker.claimsIn(new FileSnapshotStore(directory));
 

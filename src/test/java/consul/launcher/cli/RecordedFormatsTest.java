@@ -1,6 +1,6 @@
 package consul.launcher.cli;
 
-import static consul.launcher.testkit.EarlierRelease.RECORDED;
+import static consul.launcher.testkit.RecordedFormat.SINCE_4;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +15,7 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
-import consul.launcher.testkit.EarlierRelease;
+import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
@@ -30,9 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each release has recorded state, and today's commands and readers open it. Files whose readers are package-private
-/// are opened by the tests beside those readers: they all take [EarlierRelease#RECORDED].
-final class RecordedStateTest {
+/// Today's commands and readers open each recorded format. Files whose readers are package-private are opened by the
+/// tests beside those readers: they all take [RecordedFormat#SINCE_4].
+final class RecordedFormatsTest {
 
     /// The files that a test opens, and `pause`, which is only a lock.
     private static final Pattern TESTED = Pattern.compile("""
@@ -48,9 +48,9 @@ final class RecordedStateTest {
     private final CommandLine line = new CommandLine();
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void hasNoFileThatNoTestOpens(String release) {
-        Path state = EarlierRelease.path(release);
+    @MethodSource(SINCE_4)
+    void hasNoFileThatNoTestOpens(int format) {
+        Path state = RecordedFormat.path(format);
 
         List<String> untested = Unchecked.tree(state).stream()
                 .filter(Files::isRegularFile)
@@ -62,9 +62,9 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void knowsANewServer(String release) throws IOException {
-        LauncherFiles files = open(release + "/new-server");
+    @MethodSource(SINCE_4)
+    void knowsANewServer(int format) throws IOException {
+        LauncherFiles files = open(format + "/new-server");
 
         assertTrue(MarkFile.deferredBootstrap(files).exists());
         assertEquals(
@@ -72,18 +72,18 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void readsWhenTheRaftLogWasComplete(String release) throws IOException {
-        CaughtUpMark mark = CaughtUpMark.read(open(release + "/leader")).orElseThrow();
+    @MethodSource(SINCE_4)
+    void readsWhenTheRaftLogWasComplete(int format) throws IOException {
+        CaughtUpMark mark = CaughtUpMark.read(open(format + "/leader")).orElseThrow();
 
         assertEquals(text("launcher/caught-up"), mark.at() + " " + mark.index());
     }
 
-    /// Releases before 0.8.0 have no such mark.
+    /// Formats before 7 have no such mark.
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void readsWhenTheNodeIdWasMade(String release) throws IOException {
-        LauncherFiles files = open(release + "/leader");
+    @MethodSource(SINCE_4)
+    void readsWhenTheNodeIdWasMade(int format) throws IOException {
+        LauncherFiles files = open(format + "/leader");
         String id = text("node-id");
 
         Optional<Instant> madeAt = NodeIdMark.madeAt(files, id);
@@ -91,19 +91,19 @@ final class RecordedStateTest {
         assertEquals(files.read("launcher/node-id-made"), madeAt.map(time -> id + " " + time));
     }
 
-    /// 0.3.0 has no such mark.
+    /// Format 4 has no such mark.
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void knowsThatTheQuorumWasLost(String release) {
-        MarkFile mark = MarkFile.quorumLost(open(release + "/start"));
+    @MethodSource(SINCE_4)
+    void knowsThatTheQuorumWasLost(int format) {
+        MarkFile mark = MarkFile.quorumLost(open(format + "/start"));
 
         assertEquals(Files.exists(directory.resolve("launcher/quorum-lost")), mark.exists());
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void recognizesTheFormerDefaultToken(String release) throws IOException {
-        open(release + "/leader");
+    @MethodSource(SINCE_4)
+    void recognizesTheFormerDefaultToken(int format) throws IOException {
+        open(format + "/leader");
         Files.createDirectory(directory.resolve("services"));
         Files.writeString(directory.resolve("services/0a"), "{\"Token\":\"recorded\"}");
 
@@ -111,9 +111,9 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void showsARecoveryThatWasInterrupted(String release) throws IOException, JsonException {
-        open(release + "/start");
+    @MethodSource(SINCE_4)
+    void showsARecoveryThatWasInterrupted(int format) throws IOException, JsonException {
+        open(format + "/start");
         JsonNode report = Json.parse(text("launcher/report"));
 
         String status = run("recovery", "status");
@@ -131,9 +131,9 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void rollsBackAPlanThatConsulHasNotRead(String release) throws IOException {
-        LauncherFiles files = open(release + "/start");
+    @MethodSource(SINCE_4)
+    void rollsBackAPlanThatConsulHasNotRead(int format) throws IOException {
+        LauncherFiles files = open(format + "/start");
         RecordedLog log = new RecordedLog();
 
         files.journal().cleanUpInterruptedRecovery(log.log());
@@ -145,9 +145,9 @@ final class RecordedStateTest {
 
     /// Beside the survivor, a plan can have a replacement that the survivor added while it still led.
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void keepsAPlanThatConsulHasReadForItsVerification(String release) throws IOException, JsonException {
-        LauncherFiles files = open(release + "/start");
+    @MethodSource(SINCE_4)
+    void keepsAPlanThatConsulHasReadForItsVerification(int format) throws IOException, JsonException {
+        LauncherFiles files = open(format + "/start");
         Set<String> planned = Set.copyOf(Json.parse(text("raft/peers.json")).findValuesAsText("id"));
         Files.delete(directory.resolve("raft/peers.json"));
 
@@ -159,9 +159,9 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void continuesTheAuditLogOfAFinishedRecovery(String release) throws IOException {
-        LauncherFiles files = open(release + "/recovered");
+    @MethodSource(SINCE_4)
+    void continuesTheAuditLogOfAFinishedRecovery(int format) throws IOException {
+        LauncherFiles files = open(format + "/recovered");
         String audit = Files.readString(directory.resolve("launcher/audit.log"));
 
         files.appendAudit("more\n");
@@ -172,9 +172,9 @@ final class RecordedStateTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RECORDED)
-    void listsAndVerifiesEverySnapshot(String release) throws JsonException {
-        EarlierRelease.copy(release + "/store", directory);
+    @MethodSource(SINCE_4)
+    void listsAndVerifiesEverySnapshot(int format) throws JsonException {
+        RecordedFormat.copy(format + "/store", directory);
         line.variables.put("CONSUL_SNAPSHOT_URL", "file://" + directory);
         List<String> names = Unchecked.list(directory).reversed().stream()
                 .map(file -> file.getFileName().toString())
@@ -200,7 +200,7 @@ final class RecordedStateTest {
 
     /// Copies a recorded data directory. Of Consul's own files it has only `node-id` and `peers.json`.
     private LauncherFiles open(String state) {
-        EarlierRelease.copy(state, directory);
+        RecordedFormat.copy(state, directory);
         Unchecked.io(() -> Files.createDirectories(directory.resolve("raft")));
         line.variables.put("CONSUL_DATA_DIR", directory.toString());
         return new LauncherFiles(directory);
