@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -196,6 +197,19 @@ final class RecordedFormatsTest {
             assertEquals(expected, name);
             assertFalse(details.path("entries").isEmpty(), details::toString);
         }
+    }
+
+    @Test
+    void verifiesTheStateThatARestoreOfFormat8HasReplacedButDoesNotListIt() throws IOException, JsonException {
+        RecordedFormat.copy("8/store", directory);
+        line.variables.put("CONSUL_SNAPSHOT_URL", "file://" + directory);
+        String name = "20270105T030855Z_dc1_25_1.8.7_b1118ed9ba781ac0.snap";
+        Files.move(directory.resolve(name), directory.resolve("replaced-" + name));
+
+        JsonNode details = Json.parse(run("snapshot", "inspect", "--json", "replaced-" + name));
+
+        assertEquals(25, details.path("index").asLong());
+        assertFalse(run("snapshot", "list").contains(name), line.out::toString);
     }
 
     /// Copies a recorded data directory. Of Consul's own files it has only `node-id` and `peers.json`.

@@ -1,7 +1,9 @@
 package consul.launcher.contract;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import consul.launcher.contract.Scenario.Outcome;
 import consul.launcher.testkit.Unchecked;
@@ -34,6 +36,21 @@ final class ConfigurationFormatsProcessIT extends WithScenario {
         assertEquals(List.of(scenario.localConfig()), Unchecked.list(scenario.config()));
         String secrets = Files.readString(scenario.generated().file("secrets.json"));
         assertTrue(secrets.contains("\"a long phrase\""), secrets);
+    }
+
+    @Test
+    void startsWithFilesWhoseAttributeOfFormat8NamesAnotherAgent() throws IOException {
+        formerConfiguration();
+        assumeTrue(Files.getFileStore(scenario.config()).supportsFileAttributeView("user"));
+        for (Path file : List.of(scenario.localConfig(), scenario.config().resolve("launcher-secrets.json"))) {
+            Files.setAttribute(file, "user:consul-launcher.writer", UTF_8.encode("(dev=801,ino=2)\nclient -node=web"));
+        }
+        scenario.with("CONSUL_LOCAL_CONFIG", "{\"datacenter\": \"west\"}").with("CONSUL_LAUNCHER_MODE", "exec");
+
+        scenario.run("agent").exits(0);
+
+        assertEquals(List.of(scenario.localConfig()), Unchecked.list(scenario.config()));
+        assertTrue(Files.readString(scenario.localConfig()).contains("west"));
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CheckCopiesTest {
 
@@ -132,6 +134,28 @@ final class CheckCopiesTest {
         copies.putBack();
 
         assertEquals("stored", Files.readString(original(checks.getFirst())));
+    }
+
+    /// Format 8 has added `marked-HASH`. Consul deletes the link in `checks/state` when the check is deregistered.
+    @ParameterizedTest
+    @CsvSource({
+        "launcher/check-a0, true",
+        "launcher/check-a0 launcher/marked-a0 checks/state/a0, true",
+        "launcher/check-a0 launcher/marked-a0, false"
+    })
+    void finishesTheHandoverOfEachFormat(String links, boolean isStoredAgain) throws IOException {
+        Path check = original(checks.getFirst());
+        Files.createDirectory(data.resolve("launcher"));
+        Files.createDirectory(data.resolve("checks/state"));
+        for (String link : links.split(" ", -1)) {
+            Files.createLink(data.resolve(link), check);
+        }
+        Files.delete(check);
+
+        copies.putBack();
+
+        assertEquals(isStoredAgain, Files.exists(check));
+        assertEquals(List.of(), Unchecked.list(data.resolve("launcher")));
     }
 
     @Test

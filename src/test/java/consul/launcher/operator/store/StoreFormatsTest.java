@@ -1,6 +1,7 @@
 package consul.launcher.operator.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.RecordedFormat;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The store of snapshots opens whole in each format.
 final class StoreFormatsTest {
@@ -77,7 +79,23 @@ final class StoreFormatsTest {
     }
 
     @ParameterizedTest
-    @MethodSource(RecordedFormat.SINCE_4)
+    @ValueSource(ints = {2, 4})
+    void addsAClaimBesideTheSharedFileOfClaims(int format) throws IOException {
+        RecordedFormat.copy(format + "/store", directory);
+        FileSnapshotStore store = new FileSnapshotStore(directory);
+        var claim = new ClusterMarker("new", Instant.parse("2028-01-01T00:00:00Z"), Set.of("i-0a"));
+
+        claim.claim(store);
+
+        assertTrue(ClusterMarker.claimsIn(store).contains(claim));
+    }
+
+    static List<Integer> withAFileForEachClaim() {
+        return RecordedFormat.since(5);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withAFileForEachClaim")
     void findsTheClaimOfARecordedRestore(int format) throws IOException {
         RecordedFormat.copy(format + "/store", directory);
 
