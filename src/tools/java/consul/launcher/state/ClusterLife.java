@@ -56,13 +56,17 @@ final class ClusterLife {
         cluster.running().forEach(LocalAgent::kill);
     }
 
+    /// The bootstrap waits for an instance that has the servers' tag and no agent, until it loses the tag.
     private LocalAgent bootstrap() {
+        LocalAgent.Spec silent = spec(19);
+        cluster.launchInstance(silent);
         LocalAgent first = launch(11);
-        until("the first server's mark", () -> first.answers() && Files.exists(file(first, "raft-empty-since")));
-        copies.copyData(first, "new-server");
-
         launch(12);
         launch(13);
+        until("a bootstrap that waits", () -> Files.exists(file(first, "bootstrap")));
+        copies.copyData(first, "new-server");
+
+        cluster.ec2().command("launch", silent.instance());
         cluster.awaitFormed();
         until("a ledger on each server", () -> cluster.running().stream().allMatch(ClusterLife::hasLedger));
         until("a scheduled snapshot", () -> snapshotReporter().isPresent());
@@ -84,8 +88,11 @@ final class ClusterLife {
         terminate(cluster.running().subList(1, 3));
         launch(14);
         launch(15);
-        until("a recovery plan", () -> cluster.ask(survivor, "recovery", "plan").exitCode() == 0);
-        cluster.ask(survivor, "recovery", "apply", "--yes").exits(0);
+        until("a recovery plan", () -> Unchecked.read(file(survivor, "report")).contains("\"plan\":"));
+        // The plan is withdrawn for a moment if a new server doesn't answer.
+        until(
+                "its application",
+                () -> cluster.ask(survivor, "recovery", "apply", "--yes").exitCode() == 0);
         copies.copyDataAtStart(survivor, "start");
 
         until("the end of the recovery", () -> Files.notExists(file(survivor, "journal")));
@@ -106,14 +113,21 @@ final class ClusterLife {
     }
 
     private LocalAgent launch(int number) {
-        var spec = LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
+        LocalAgent.Spec spec = spec(number);
         Map<String, String> variables = cluster.variables(CONFIGURATION, addresses(11, 18));
         variables.putAll(Map.of(
-                "CONSUL_HTTP_ADDR", spec.at(8500),
-                "CONSUL_QUORUM_RECOVERY_CONFIRM", "10s",
-                "CONSUL_QUORUM_RECOVERY_MAX_LOSS", "any",
-                "CONSUL_SNAPSHOT_URL", "file://" + copies.store(),
-                "CONSUL_SNAPSHOT_RESTORE", "auto"));
+                "CONSUL_HTTP_ADDR",
+                spec.at(8500),
+                "CONSUL_QUORUM_RECOVERY_CONFIRM",
+                "10s",
+                "CONSUL_QUORUM_RECOVERY_MAX_LOSS",
+                "any",
+                "CONSUL_SNAPSHOT_URL",
+                "file://" + copies.store(),
+                "CONSUL_SNAPSHOT_RESTORE",
+                "auto",
+                "TMPDIR",
+                cluster.share("tmp").toString()));
         return cluster.start(spec, variables);
     }
 
@@ -143,6 +157,10 @@ final class ClusterLife {
 
     private static Path file(LocalAgent server, String name) {
         return server.data().resolve("launcher").resolve(name);
+    }
+
+    private static LocalAgent.Spec spec(int number) {
+        return LocalAgent.Spec.server("i-0dd000000000000" + number, address(number));
     }
 
     private static List<String> addresses(int first, int last) {

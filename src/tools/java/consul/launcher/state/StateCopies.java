@@ -6,10 +6,12 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Copies the launcher's files into the directory `state`. The only change is that `/consul/data` and `/snapshots`
 /// replace
@@ -55,21 +57,36 @@ record StateCopies(Path work) {
 
     private void copyData(LocalAgent server, Path data, String name) {
         List<Path> files = new ArrayList<>(Unchecked.list(data.resolve("launcher")));
-        // The launcher renames such a file a moment later, and never reads it.
-        files.removeIf(file -> file.toString().endsWith(".part"));
-        CONSULS_FILES.stream().map(data::resolve).filter(Files::exists).forEach(files::add);
+        files.removeIf(StateCopies::isUnfinished);
+        CONSULS_FILES.stream().map(data::resolve).forEach(files::add);
         for (Path file : files) {
-            String text = io(() -> Files.readString(file))
-                    .replace(server.data().toString(), "/consul/data")
-                    .replace(store().toString(), "/snapshots");
-            write(name + "/" + data.relativize(file), text);
+            io(() -> read(file))
+                    .map(text -> text.replace(server.data().toString(), "/consul/data"))
+                    .map(text -> text.replace(store().toString(), "/snapshots"))
+                    .ifPresent(text -> write(name + "/" + data.relativize(file), text));
+        }
+    }
+
+    /// The launcher renames such a file a moment later, and never reads it.
+    private static boolean isUnfinished(Path file) {
+        return file.toString().endsWith(".part") || file.toString().endsWith(".consul-launcher-part");
+    }
+
+    /// Empty for a missing file. The server runs, so it may just have deleted one.
+    private static Optional<String> read(Path file) throws IOException {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
         }
     }
 
     /// Copies the whole store. No server may be running.
     void copyStore(String name) {
         for (Path file : Unchecked.list(store())) {
-            io(() -> Files.copy(file, newFile(name + "/" + file.getFileName())));
+            if (!isUnfinished(file)) {
+                io(() -> Files.copy(file, newFile(name + "/" + file.getFileName())));
+            }
         }
     }
 
