@@ -15,6 +15,7 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
+import consul.launcher.operator.bootstrap.BootstrapReport;
 import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
@@ -39,8 +40,8 @@ final class RecordedFormatsTest {
     private static final Pattern TESTED = Pattern.compile("""
             store/(cluster|held|restored-index|restore(-[0-9a-f-]+)?|.+\\.snap)
             | [a-z-]+/(node-id|raft/peers\\.json)
-            | [a-z-]+/launcher/(audit\\.log|caught-up|default-tokens|founder|journal|ledger|ledger\\.complete|owner
-                    |node-id-made|pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|snapshots)
+            | [a-z-]+/launcher/(audit\\.log|bootstrap|caught-up|default-tokens|founder|journal|ledger|ledger\\.complete
+                    |node-id-made|owner|pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|snapshots)
             """, Pattern.COMMENTS);
 
     @TempDir
@@ -70,6 +71,17 @@ final class RecordedFormatsTest {
         assertTrue(MarkFile.deferredBootstrap(files).exists());
         assertEquals(
                 Optional.of(Instant.parse(text("launcher/raft-empty-since"))), new NewServerMark(directory).read());
+    }
+
+    /// Formats before 9 have no such report.
+    @ParameterizedTest
+    @MethodSource(SINCE_4)
+    void readsWhatTheBootstrapWaitsFor(int format) throws IOException {
+        LauncherFiles files = open(format + "/new-server");
+
+        Optional<String> report = new BootstrapReport(files).read(Instant.EPOCH);
+
+        assertEquals(format < 9 ? Optional.empty() : Optional.of(text("launcher/bootstrap")), report);
     }
 
     @ParameterizedTest
