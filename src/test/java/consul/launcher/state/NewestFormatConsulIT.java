@@ -28,7 +28,6 @@ final class NewestFormatConsulIT {
     /// These aren't new, but [ClusterLife] leaves them only by chance, or never.
     private static final Pattern UNRECORDED = Pattern.compile("""
             launcher/(complete|cut-off|diverged|fatal-.?|faults|order|other-cluster)(:.*)?
-            | launcher/ledger:.seen.*
             | launcher/report:.(decidesAt|excessLoss)
             | store/replaced-.*
             """, Pattern.COMMENTS);

@@ -7,7 +7,7 @@ import java.util.List;
 /// The recording of each format of the stored state, in `src/test/resources/formats`. Its README lists them.
 public final class RecordedFormat {
 
-    /// For `@MethodSource`: the formats that `bin/lib/record-state` has recorded. They all have the same directories.
+    /// For `@MethodSource`: the formats that `bin/lib/record-state` has recorded.
     public static final String SINCE_4 = "consul.launcher.testkit.RecordedFormat#since4";
 
     private static final Path ROOT = Path.of("src/test/resources/formats");

@@ -88,7 +88,14 @@ final class ClusterLife {
         terminate(cluster.running().subList(1, 3));
         launch(14);
         launch(15);
-        until("a recovery plan", () -> Unchecked.read(file(survivor, "report")).contains("\"plan\":"));
+        Path report = file(survivor, "report");
+        // It is blocked until EC2's second answer proves the deaths.
+        until(
+                "a decision",
+                () -> Files.exists(report) && !Unchecked.read(report).contains("\"decidesAt\":"));
+        copies.copyData(survivor, "blocked");
+
+        until("a recovery plan", () -> Unchecked.read(report).contains("\"plan\":"));
         // The plan is withdrawn for a moment if a new server doesn't answer.
         until(
                 "its application",
@@ -115,19 +122,12 @@ final class ClusterLife {
     private LocalAgent launch(int number) {
         LocalAgent.Spec spec = spec(number);
         Map<String, String> variables = cluster.variables(CONFIGURATION, addresses(11, 18));
-        variables.putAll(Map.of(
-                "CONSUL_HTTP_ADDR",
-                spec.at(8500),
-                "CONSUL_QUORUM_RECOVERY_CONFIRM",
-                "10s",
-                "CONSUL_QUORUM_RECOVERY_MAX_LOSS",
-                "any",
-                "CONSUL_SNAPSHOT_URL",
-                "file://" + copies.store(),
-                "CONSUL_SNAPSHOT_RESTORE",
-                "auto",
-                "TMPDIR",
-                cluster.share("tmp").toString()));
+        variables.put("CONSUL_HTTP_ADDR", spec.at(8500));
+        variables.put("CONSUL_QUORUM_RECOVERY_CONFIRM", "10s");
+        variables.put("CONSUL_QUORUM_RECOVERY_MAX_LOSS", "any");
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + copies.store());
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        variables.put("TMPDIR", cluster.share("tmp").toString());
         return cluster.start(spec, variables);
     }
 

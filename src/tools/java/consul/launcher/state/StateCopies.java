@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Copies the launcher's files into the directory `state`. The only change is that `/consul/data` and `/snapshots`
-/// replace
-/// the paths of this machine.
+/// replace the paths of this machine.
 ///
 /// @param work the directory that has `state`
 record StateCopies(Path work) {

@@ -90,6 +90,21 @@ final class RecoveryStateFormatsTest {
                 ApplyProgress.read(open(format + "/recovered")));
     }
 
+    static List<Integer> withABlockedRecovery() {
+        return RecordedFormat.since(9);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withABlockedRecovery")
+    void readsWhyARecoveryIsBlockedAndWhichDeathsAreUnproven(int format) throws IOException {
+        LauncherFiles files = open(format + "/blocked");
+
+        assertTrue(OutageReport.read(files).orElseThrow().awaitsAnswer());
+        assertEquals(
+                Set.of("i-0dd00000000000012", "i-0dd00000000000013"),
+                LedgerFile.read(files).seen().keySet());
+    }
+
     @Test
     void readsTheLastContactWithALeader() throws IOException {
         assertEquals(
