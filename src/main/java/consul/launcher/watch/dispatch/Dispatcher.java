@@ -160,44 +160,39 @@ public final class Dispatcher implements Operators {
             case Message.FaultReport report ->
                 room.explain(report, process.pid()).logIfNew(log);
             case Message.Observed(Observation seen) -> observations.accept(seen);
-            case Message.StopConsul _ -> process.send(stopConsul(process));
-            case Message.StartConsul(String plan) -> process.send(startConsul(plan, process));
-            case Message.RestartToBootstrap _ -> process.send(restartToBootstrap());
+            case Message.StopConsul _ -> process.send(receiptFor(() -> stopConsul(process)));
+            case Message.StartConsul(String plan) -> process.send(receiptFor(() -> startConsul(plan, process)));
+            case Message.RestartToBootstrap _ -> process.send(receiptFor(consul::restartToBootstrap));
             case Message.Heartbeat _, Message.Assignment _, Message.Receipt _, Call _ -> {}
         }
     }
 
-    private Message.Receipt stopConsul(OperatorProcess process) {
+    /// What the operator asks the launcher to do with Consul.
+    private interface Request {
+        void serve() throws IOException;
+    }
+
+    private static Message.Receipt receiptFor(Request request) {
         try {
-            consul.stop();
-            process.expect(START_CONSUL, limits.consulStopped());
+            request.serve();
             return new Message.Receipt("");
         } catch (IOException e) {
             return new Message.Receipt(String.valueOf(e.getMessage()));
         }
     }
 
-    private Message.Receipt startConsul(String plan, OperatorProcess process) {
-        try {
-            if (plan.isEmpty()) {
-                consul.startAsBefore();
-            } else {
-                consul.startWithPlan(plan);
-            }
-            process.fulfilled(START_CONSUL);
-            return new Message.Receipt("");
-        } catch (IOException e) {
-            return new Message.Receipt(String.valueOf(e.getMessage()));
-        }
+    private void stopConsul(OperatorProcess process) throws IOException {
+        consul.stop();
+        process.expect(START_CONSUL, limits.consulStopped());
     }
 
-    private Message.Receipt restartToBootstrap() {
-        try {
-            consul.restartToBootstrap();
-            return new Message.Receipt("");
-        } catch (IOException e) {
-            return new Message.Receipt(String.valueOf(e.getMessage()));
+    private void startConsul(String plan, OperatorProcess process) throws IOException {
+        if (plan.isEmpty()) {
+            consul.startAsBefore();
+        } else {
+            consul.startWithPlan(plan);
         }
+        process.fulfilled(START_CONSUL);
     }
 
     private synchronized void replied(Reply reply) {

@@ -2,7 +2,6 @@ package consul.launcher.watch.dispatch;
 
 import consul.launcher.common.protocol.Message;
 import consul.launcher.host.process.Session;
-import java.util.ArrayList;
 import java.util.List;
 
 /// How an operator is started. It inherits the launcher's user and environment, and so its credentials.
@@ -18,11 +17,5 @@ public record OperatorCommand(List<String> words, Session session, Message.Assig
         String starter = System.getProperty("consul.launcher.starter", "consul-launcher");
         List<String> words = hasRoom ? List.of(starter, "operate") : List.of(starter, "operate", "-small");
         return new OperatorCommand(words, session, assignment);
-    }
-
-    List<String> wordsForJsonLog() {
-        List<String> all = new ArrayList<>(words);
-        all.add(LOG_JSON);
-        return all;
     }
 }

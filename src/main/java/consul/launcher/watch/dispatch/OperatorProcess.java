@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,10 +47,11 @@ final class OperatorProcess {
     }
 
     static OperatorProcess start(OperatorCommand command, Duration longestSilence, Log log) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command.words()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        List<String> words = new ArrayList<>(command.words());
         if (log.isJson()) {
-            builder.command(command.wordsForJsonLog());
+            words.add(OperatorCommand.LOG_JSON);
         }
+        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
         Child child = Child.start(builder, command.session(), Duration.ZERO);
         OperatorProcess operator = new OperatorProcess(child, longestSilence, log);
         operator.expect(HEARTBEAT, longestSilence);
