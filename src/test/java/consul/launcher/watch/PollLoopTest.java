@@ -149,7 +149,7 @@ final class PollLoopTest extends WithWatch {
     @Test
     void keepsTheSnapshotServiceUntilTheLeaderHasIt() {
         String removal = "/v1/agent/service/deregister/consul-snapshot";
-        agent.keys.put("/v1/agent/services", "{\"consul-snapshot\": {}}");
+        agent.keys.put("/v1/agent/services", "{\"consul-snapshot\": {\"ID\": \"consul-snapshot\"}}");
         agent.keys.put("/v1/catalog/service/consul-snapshot", "[{\"Address\": \"10.0.0.1\"}]");
         features = Set.of(ApiFeature.SNAPSHOTS);
         duties.add(Duty.SNAPSHOT);

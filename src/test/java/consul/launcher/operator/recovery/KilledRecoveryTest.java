@@ -154,7 +154,7 @@ final class KilledRecoveryTest {
                 "tagged",
                 "update",
                 "stop",
-                "complete",
+                "last update",
                 "link raft/peers.json.launcher",
                 "startWithPlan",
                 "resume",

@@ -3,11 +3,13 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
+import consul.launcher.operator.raft.RaftCopier;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -47,7 +49,8 @@ final class SimulatedProcess {
 
     <T> T connect(Class<T> type, T target) {
         InvocationHandler handler = (_, method, arguments) -> {
-            begin(method.getName());
+            boolean isLastCopy = arguments != null && Arrays.asList(arguments).contains(RaftCopier.Pass.LAST);
+            begin(isLastCopy ? "last update" : method.getName());
             try {
                 return method.invoke(target, arguments);
             } catch (InvocationTargetException e) {
