@@ -201,8 +201,10 @@ public record IdentityRule(
         boolean hasHostNetwork = NetworkInterfaces.areOfHost(context.proc().resolveSibling("sys"));
         // The service's IPv6 address is silent unless it was turned on.
         boolean isPatient = hasHostNetwork || !MetadataEndpoint.isChosenByRoute(settings);
+        boolean mayStandForInstance = hasHostNetwork || remedyForHostPorts().isPresent();
+        MetadataSettings asking = mayStandForInstance ? settings : settings.tryingOnce();
         return switch (findUnlessClosed(
-                isPatient ? settings : settings.probingFirst(), with(wanted, IdentityField.ADDRESS))) {
+                isPatient ? asking : asking.probingFirst(), with(wanted, IdentityField.ADDRESS))) {
             case IdentityLookup.Found(Identity found)
             when !hasAddressOf(found) -> new LeftToConsul(found.onlyRegion(), IN_POD, Optional.empty());
             case IdentityLookup.Found(Identity found) ->

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.NetworkMode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,20 +19,38 @@ final class TakeoverTest {
 
     private static final String INSTANCE = "i-0123456789abcdef0";
 
+    @TempDir
+    private Path home;
+
+    private final CommandLine line = new CommandLine();
+    private final Set<Integer> attempts = new HashSet<>();
+
     @Test
-    void asksAgainInAPodIfARequestFails(@TempDir Path home) {
-        CommandLine line = new CommandLine();
+    void asksAgainInAPodWithHostPortsIfARequestFails() throws IOException {
+        assertEquals(Optional.of(INSTANCE), nameInAPodAfterAFailure("agent", "-advertise=10.0.0.9"));
+    }
+
+    @Test
+    void waitsForNoFurtherAttemptInAPodWithAnAddressOfItsOwn() throws IOException {
+        assertEquals(Optional.empty(), nameInAPodAfterAFailure("agent"));
+        assertEquals(Set.of(1), attempts);
+    }
+
+    private Optional<String> nameInAPodAfterAFailure(String... arguments) throws IOException {
         line.variables.put("KUBERNETES_SERVICE_HOST", "10.100.0.1");
         line.variables.put("CONSUL_DISABLE_PERM_MGMT", "1");
         line.variables.put("CONSUL_DATA_DIR", home.resolve("data").toString());
         line.variables.put("CONSUL_CONFIG_DIR", home.resolve("config").toString());
-        line.identity = (settings, _) -> settings.attempts() == 1
-                ? new IdentityLookup.NotFound(List.of("503"), List.of(), /* isClosed= */ false)
-                : new IdentityLookup.Found(CommandLine.instance(INSTANCE, "eu-west-1", NetworkMode.UNKNOWN));
+        line.identity = (settings, _) -> {
+            attempts.add(settings.attempts());
+            return settings.attempts() == 1
+                    ? new IdentityLookup.NotFound(List.of("503"), List.of(), /* isClosed= */ false)
+                    : new IdentityLookup.Found(CommandLine.instance(INSTANCE, "eu-west-1", NetworkMode.UNKNOWN));
+        };
 
-        var plan = new Takeover(line.context(Path.of("/proc"), home, "")).plan(List.of("agent", "-advertise=10.0.0.9"));
-
-        assertEquals(
-                Optional.of(INSTANCE), plan.membership().identity().nodeName().map(name -> name.value()));
+        // No /sys stands beside this /proc, so the network isn't the host's.
+        Path proc = Files.createSymbolicLink(home.resolve("proc"), Path.of("/proc"));
+        var plan = new Takeover(line.context(proc, home, "")).plan(List.of(arguments));
+        return plan.membership().identity().nodeName().map(name -> name.value());
     }
 }
