@@ -78,6 +78,7 @@ final class PlanGateTest {
                 "SERVER CONSUL_SNAPSHOT_RETAIN=all",
                 "SERVER CONSUL_QUORUM_RECOVERY=off CONSUL_QUORUM_RECOVERY_CONFIRM=soon",
                 "SERVER AWS_ENDPOINT_URL_AUTO_SCALING=nowhere",
+                "SERVER CONSUL_LAUNCH_HOOK=hook HTTPS_PROXY=http://user:a/b@proxy:1",
                 "SERVER AWS_USE_FIPS_ENDPOINT=maybe"
             })
     void printsThePlanAndAWarningForAWrongValueThatTurnsNothingOff(String variables) throws IOException {

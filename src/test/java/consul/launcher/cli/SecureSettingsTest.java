@@ -354,6 +354,16 @@ final class SecureSettingsTest {
         assertTrue(String.valueOf(refusal.getMessage()).contains("DER"), refusal::getMessage);
     }
 
+    @Test
+    void namesDerInTheFileOfASecret() throws IOException {
+        byte[] der =
+                PemBlock.allOf(variables.remove("CONSUL_TLS_CA")).getFirst().bytes();
+        variables.put(
+                "CONSUL_TLS_CA_FILE", Files.write(home.resolve("ca.cer"), der).toString());
+
+        plan().isRefused().says("CONSUL_TLS_CA_FILE", "DER");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
     void namesUtf16WithoutAByteOrderMark(String encoding) throws IOException {

@@ -71,7 +71,8 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
             read(text, format);
             return Optional.empty();
         } catch (ParseException e) {
-            String remedy = format == Format.HCL ? "correct it" : "give one JSON object";
+            String json = text.contains("\\\":") ? "put no backslash before its quotes" : "give one JSON object";
+            String remedy = format == Format.HCL ? "correct it" : json;
             return Optional.of(
                     new Problem("CONSUL_LOCAL_CONFIG is not valid " + format + ": " + e.getMessage(), remedy));
         }
@@ -79,7 +80,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
 
     /// @throws ParseException with a message such as `line 3, column 7: expected a key`, which quotes nothing
     static ConfigurationText read(String text, Format format) throws ParseException {
-        refuseByteOrderMark(text, format);
+        refuseMarkAndUtf16(text, format);
         List<String> retryJoin = new ArrayList<>();
         Map<String, String> values = new HashMap<>();
         BiConsumer<String, String> collector = (path, value) -> {
@@ -102,11 +103,10 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
         return new ConfigurationText(values, retryJoin);
     }
 
-    /// Consul refuses the mark, and an editor doesn't show it. That of UTF-16 is two bytes that aren't UTF-8.
-    private static void refuseByteOrderMark(String text, Format format) throws ParseException {
-        boolean isUtf16 = text.startsWith("\uFFFD\uFFFD") && text.contains("\0");
-        if (isUtf16 || text.startsWith("\uFEFF")) {
-            String message = "line 1, column 1: a byte-order mark (save the text as UTF-8 without one)";
+    /// Consul refuses both, and an editor shows neither. UTF-16 has a NUL byte in its first character.
+    private static void refuseMarkAndUtf16(String text, Format format) throws ParseException {
+        if (text.startsWith("\uFEFF") || text.lastIndexOf('\0', 3) >= 0) {
+            String message = "line 1, column 1: a byte-order mark or UTF-16 (save the text as UTF-8 without a mark)";
             throw format == Format.JSON ? new InvalidJsonException(message) : new ParseException(message, 0);
         }
     }

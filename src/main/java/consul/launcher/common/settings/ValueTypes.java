@@ -189,6 +189,7 @@ final class ValueTypes {
         HttpUrl url = HttpUrl.parse(text.contains("://") ? text : "http://" + text);
         if (url == null
                 || url.isHttps()
+                || !url.host().matches("[\\w.:-]+")
                 || !url.encodedPath().equals("/")
                 || url.query() != null
                 || url.fragment() != null) {

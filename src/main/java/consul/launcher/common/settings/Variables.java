@@ -36,7 +36,7 @@ public final class Variables {
     private static final String ACCESS_KEY_REMEDY = "give it as AWS issued it, or unset it to use the task role";
     private static final String PROXY_REMEDY =
             "set it to http://host:port or http://user:password@host:port, with special characters in the "
-                    + "password as %XX, or unset it";
+                    + "login as %XX, or unset it";
 
     // ---- How Consul is run
 

@@ -36,8 +36,8 @@ public final class SecretFiles {
             // okhttp honours a byte-order mark, which Windows tools put before UTF-16.
             String content = ResponseBody.create(Files.readAllBytes(file), null).string();
             if (content.indexOf('\0') >= 0) {
-                return refused(
-                        source, shown + " has NUL bytes, as UTF-16 without a byte-order mark does", "save it as UTF-8");
+                String fault = shown + " has NUL bytes, as DER and UTF-16 without a byte-order mark do";
+                return refused(source, fault, "save it as UTF-8, and a certificate or key as PEM");
             }
             String text = Cleaning.of(content, variable.type().syntax());
             if (text.isEmpty()) {

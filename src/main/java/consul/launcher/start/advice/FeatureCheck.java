@@ -26,6 +26,8 @@ public record FeatureCheck(Settings settings, ConfiguredAgent agent, Diagnostics
         problems.addAll(settings.problems(Part.SNAPSHOT));
         if (agent.isServer() || settings.agent().tag().isPresent()) {
             problems.addAll(settings.problems(Part.EC2_API));
+            // No fault, since requests then go without a proxy.
+            settings.problems(Part.PROXY).forEach(diagnostics::warnOfUnused);
         }
         problems.addAll(settings.problems(Part.CONSUL_API));
         problems.addAll(settings.consulApi().tokenFileProblems());

@@ -44,8 +44,8 @@ record ValueWarnings(Environment environment) {
         return List.copyOf(warnings);
     }
 
-    /// Whether the launch plan already reports the value as invalid. Planning doesn't check variables that only the
-    /// operator uses, or that have no effect.
+    /// Whether the launch plan already reports the value as invalid. It checks no variable that has no effect, and a
+    /// proxy only for an agent that asks the EC2 API.
     private boolean hasOwnMessage(Variable<?> variable) {
         if (variable.part() == Part.PROXY || !environment.isWrong(variable)) {
             return false;

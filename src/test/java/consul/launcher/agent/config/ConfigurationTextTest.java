@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.config.ConfigurationText.Format;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -17,6 +20,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// JSON and HCL by themselves. Each HCL case was compared with what Consul says of it; `HclConsulIT` does it again.
 class ConfigurationTextTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\\\"server\\\": true}", "\"{\\\"server\\\": true}\""})
+    void namesTheBackslashesOfAnEscapedObject(String text) {
+        String line =
+                ConfigurationText.checkForAgent(text, List.of()).orElseThrow().line();
+
+        assertTrue(line.contains("backslash"), line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-16"})
+    void namesUtf16WithOrWithoutAByteOrderMark(Charset encoding) {
+        String text = new String("{}".getBytes(encoding), StandardCharsets.UTF_8);
+
+        ParseException refusal = assertThrows(ParseException.class, () -> ConfigurationText.read(text, Format.JSON));
+
+        assertTrue(refusal.toString().contains("UTF-16"), refusal::toString);
+    }
 
     /// `~` stands for a line break. The value of node_name.
     @ParameterizedTest

@@ -122,6 +122,8 @@ final class ProxiesTest {
                 "http://proxy:1/path",
                 "http://proxy:1?x",
                 "http://[::1",
+                "http://proxy,other:1",
+                "http://DOMAIN\\user:secret@proxy:1",
                 "http://[proxy]:1"
             })
     void namesTheVariableOfWhatIsNoProxyButNotItsValue(String value) {
@@ -129,7 +131,7 @@ final class ProxiesTest {
 
         assertEquals(
                 "https_proxy is no proxy that can be used: set it to http://host:port or"
-                        + " http://user:password@host:port, with special characters in the password as %XX, or"
+                        + " http://user:password@host:port, with special characters in the login as %XX, or"
                         + " unset it",
                 problems.getFirst().line());
         assertEquals(1, problems.size());
