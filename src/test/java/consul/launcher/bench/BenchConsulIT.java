@@ -1,5 +1,6 @@
 package consul.launcher.bench;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.contract.Needs;
@@ -30,7 +31,7 @@ final class BenchConsulIT {
     }
 
     @Test
-    void measuresTheStartWithASlowMetadataServiceAndWritesItsGoals() throws IOException {
+    void measuresTheStartWithASlowMetadataServiceAndWritesOnlyItsMissedGoals() throws IOException {
         Files.createDirectories(root.resolve("docs/internals"));
         for (String page : List.of("README.md", "docs/internals/benchmarks.md", "docs/internals/figures.md")) {
             Files.copy(Path.of(page), root.resolve(page));
@@ -42,6 +43,7 @@ final class BenchConsulIT {
         assertTrue(table.contains("with a real `consul version` |"), table);
         assertTrue(table.contains("- Goal: ratio at most 5, "), table);
         String page = Files.readString(root.resolve("docs/internals/benchmarks.md"));
-        assertTrue(page.contains(table.strip()), page);
+        assertTrue(page.contains(Main.withoutReachedGoals(table).strip()), page);
+        assertFalse(page.contains(", reached."), page);
     }
 }

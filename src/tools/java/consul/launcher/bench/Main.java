@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
 /// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, if it has one.
+/// Every goal is printed, and the page gets only the missed ones.
 /// The README then gets the figures of docs/internals/figures.md.
 public final class Main {
 
@@ -73,7 +74,7 @@ public final class Main {
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";
             System.out.println(section);
-            Files.writeString(document, replaced(Files.readString(document), part, section));
+            Files.writeString(document, replaced(Files.readString(document), part, withoutReachedGoals(section)));
         }
         Path readme = Path.of(args[2], "README.md");
         String drills = Files.readString(document.resolveSibling("figures.md"));
@@ -83,6 +84,11 @@ public final class Main {
 
     private static String limits(SmallLimits small) {
         return String.join("\n", Limits.measure(IMAGE), small.measure(), new SlowDisk(small).measure());
+    }
+
+    /// A section as it stands on the page. Where a list of goals becomes empty, one blank line is left.
+    static String withoutReachedGoals(String section) {
+        return section.replaceAll("(?m)^- Goal: .*, reached\\.\n", "").replaceAll("\n{3,}", "\n\n");
     }
 
     /// Up to the next heading.
@@ -103,6 +109,8 @@ public final class Main {
     }
 
     /// A list item with a goal, and whether it is reached.
+    ///
+    /// @param what names its subject, since a missed goal stands on the page without the reached ones around it
     static String goal(String what, double value, double most, String unit) {
         String limit = BigDecimal.valueOf(most).stripTrailingZeros().toPlainString();
         String verdict = value <= most ? "reached" : "**missed** with " + Samples.text(value, 2);

@@ -84,7 +84,7 @@ record SlowDisk(SmallLimits programs) {
                     Main.goal(who + " is slow in", 100.0 * count(Lookup.SLOW) / lookups.size(), 2, " % of lookups");
             boolean mustRejoin = client.isCached() || client.megabytes() >= 160;
             double seconds = (double) rejoin.orElse(WINDOW).toSeconds();
-            return mustRejoin ? slow + Main.goal("it rejoins after", seconds, 60, " s") : slow;
+            return mustRejoin ? slow + Main.goal(who + " rejoins after", seconds, 60, " s") : slow;
         }
     }
 

@@ -147,7 +147,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     private static String goals(String who, Figures launcher, Figures script) {
         double ratio = launcher.slowestMillis() / script.slowestMillis();
         return Main.goal(who + " reads", (double) launcher.readMegabytes(), 300, " MiB")
-                + Main.goal("its slowest answer takes", ratio, 10, " times the script's");
+                + Main.goal("the slowest answer of " + who + " takes", ratio, 10, " times the script's");
     }
 
     private Row play(Run run) {
