@@ -356,8 +356,8 @@ final class SecureSettingsTest {
 
     @Test
     void namesDerInTheFileOfASecret() throws IOException {
-        byte[] der =
-                PemBlock.allOf(variables.remove("CONSUL_TLS_CA")).getFirst().bytes();
+        String pem = Objects.requireNonNull(variables.remove("CONSUL_TLS_CA"));
+        byte[] der = PemBlock.allOf(pem).getFirst().bytes();
         variables.put(
                 "CONSUL_TLS_CA_FILE", Files.write(home.resolve("ca.cer"), der).toString());
 
