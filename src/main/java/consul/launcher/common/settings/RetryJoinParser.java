@@ -39,8 +39,9 @@ final class RetryJoinParser {
         try {
             // A comma may be part of the password in a URL. The URL must stay whole, or its password wouldn't be
             // masked.
-            boolean hasLogin = text.contains("://") && text.contains("@");
-            words = (hasLogin ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
+            List<String> list = WordSplitter.splitList(text);
+            boolean hasUrl = list.stream().anyMatch(word -> word.contains("://") && !isTemplateOrProvider(word));
+            words = (hasUrl ? WordSplitter.split(text) : list).iterator();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }

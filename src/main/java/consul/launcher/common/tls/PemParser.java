@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Reads the PEM text of a variable, and writes it again in the strict form that Consul needs. It may stand in one
-/// line,
-/// with `\n` for each line break, as an environment file needs it. No problem quotes it.
+/// line, with `\n` for each line break, as an environment file needs it. No problem quotes it.
 public final class PemParser {
 
     private static final int LINE_LENGTH = 64;

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 /// Creates the missing tokens and their policies. It never changes a token that exists, or a policy that somebody else
 /// manages.
 ///
-/// Consul refuses a second policy with the same name and a second token
-/// with the same secret, so two leaders that overlap do no harm: the slower one finds the work done in its next step.
+/// Consul refuses a second policy with the same name and a second token with the same secret, so two leaders that
+/// overlap do no harm: the slower one finds the work done in its next step.
 public final class TokenTask implements Task {
 
     /// A new leader refuses ACL requests for some seconds. So the first attempts follow each other closely, and their

@@ -274,6 +274,7 @@ final class SettingsTest {
             -join a -join=b:8301                         | [a, b:8301]
             '-retry-join=a' b:8301                       | [a, b:8301]
             -retry-join='provider=aws tag_key=a'         | [provider=aws tag_key=a]
+            ['provider=os url=http://h user=a@b', c]     | [provider=os url=http://h user=a@b, c]
             """)
     void splitsWhatToJoin(String text, String expected) {
         Settings settings = settings("CONSUL_RETRY_JOIN=" + text);
