@@ -20,6 +20,7 @@ import consul.launcher.start.plan.VersionPrefetch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +49,8 @@ final class Takeover {
 
     private final LauncherContext context;
     private final Log changes;
-    private final Map<Map.Entry<MetadataSettings, Set<IdentityField>>, IdentityLookup.Result> identities =
-            new HashMap<>();
+    private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
+    private final Set<Map.Entry<MetadataSettings, Set<IdentityField>>> asked = new HashSet<>();
 
     private @Nullable ConsulClient running;
     private @Nullable VersionPrefetch version;
@@ -81,8 +82,11 @@ final class Takeover {
     }
 
     private IdentityLookup.Result identity(MetadataSettings settings, Set<IdentityField> wanted) {
-        return identities.computeIfAbsent(
-                Map.entry(settings, wanted), _ -> context.metadata().find(settings, wanted));
+        // A pod asks again with more attempts, so a failure counts only under its own settings.
+        if (asked.add(Map.entry(settings, wanted)) && identities.get(wanted) instanceof IdentityLookup.NotFound) {
+            identities.remove(wanted);
+        }
+        return identities.computeIfAbsent(wanted, _ -> context.metadata().find(settings, wanted));
     }
 
     /// The status of each check by its id; none unless the previous client has reported them a moment ago.

@@ -68,8 +68,7 @@ public record ThrashingGuard(Path proc, BooleanSupplier isConsulSlow) {
 
     /// What a process has read from disk; 0 if it has ended, or the kernel doesn't count that.
     private long mebibytesReadBy(long pid) {
-        return Long.parseLong(
-                        KernelFile.field(proc.resolve(pid + "/io"), READ_BYTES).orElse("0"))
-                >> 20;
+        String bytes = KernelFile.field(proc.resolve(pid + "/io"), READ_BYTES).orElse("0");
+        return Long.parseLong(bytes) >> 20;
     }
 }
