@@ -89,6 +89,13 @@ final class PlanGateTest {
         assertTrue(warnings.contains(lastName(variables) + " "), warnings);
     }
 
+    @Test
+    void saysThatConsulMayUseAProxyThatTheLauncherCannot() {
+        assertEquals(0, plan("SERVER HTTPS_PROXY=socks5://proxy:1"), line.err::toString);
+
+        line.out.assertHas("Consul may still use it");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"CONSUL_LEAVE=sometimes", "BOOTSTRAP_EXPECT=many"})
     void namesAMisspeltVariableBesideAnInvalidOne(String invalid) {

@@ -71,7 +71,7 @@ public record ConfigurationText(Map<String, String> values, List<String> retryJo
             read(text, format);
             return Optional.empty();
         } catch (ParseException e) {
-            String json = text.contains("\\\":") ? "put no backslash before its quotes" : "give one JSON object";
+            String json = text.matches("(?s)[\"{\\s]*+\\\\.*") ? "undo its backslash escapes" : "give one JSON object";
             String remedy = format == Format.HCL ? "correct it" : json;
             return Optional.of(
                     new Problem("CONSUL_LOCAL_CONFIG is not valid " + format + ": " + e.getMessage(), remedy));

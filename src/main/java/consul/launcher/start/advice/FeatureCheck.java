@@ -26,8 +26,7 @@ public record FeatureCheck(Settings settings, ConfiguredAgent agent, Diagnostics
         problems.addAll(settings.problems(Part.SNAPSHOT));
         if (agent.isServer() || settings.agent().tag().isPresent()) {
             problems.addAll(settings.problems(Part.EC2_API));
-            // No fault, since requests then go without a proxy.
-            settings.problems(Part.PROXY).forEach(diagnostics::warnOfUnused);
+            settings.problems(Part.PROXY).forEach(it -> diagnostics.warn(it.line() + "; Consul may still use it"));
         }
         problems.addAll(settings.problems(Part.CONSUL_API));
         problems.addAll(settings.consulApi().tokenFileProblems());

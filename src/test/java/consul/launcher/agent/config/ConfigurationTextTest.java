@@ -30,6 +30,15 @@ class ConfigurationTextTest {
         assertTrue(line.contains("backslash"), line);
     }
 
+    @Test
+    void blamesNoBackslashInsideAString() {
+        String line = ConfigurationText.checkForAgent("{\"a\": \"{\\\"b\\\":1}\",}", List.of())
+                .orElseThrow()
+                .line();
+
+        assertTrue(line.endsWith("give one JSON object"), line);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-16"})
     void namesUtf16WithOrWithoutAByteOrderMark(Charset encoding) {
