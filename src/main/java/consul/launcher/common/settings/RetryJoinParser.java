@@ -37,11 +37,11 @@ final class RetryJoinParser {
     static Reading<List<String>> parse(Variable<?> source, String text) {
         Iterator<String> words;
         try {
-            // A comma may be part of the password in a URL. The URL must stay whole, or its password wouldn't be
-            // masked.
+            // A URL's password may hold a comma, and is masked only if the URL stays whole.
             List<String> list = WordSplitter.splitList(text);
-            boolean hasUrl = list.stream().anyMatch(word -> word.contains("://") && !isTemplateOrProvider(word));
-            words = (hasUrl ? WordSplitter.split(text) : list).iterator();
+            boolean hasLogin = text.contains("@")
+                    && list.stream().anyMatch(it -> it.contains("://") && !it.matches("(?s)provider=.*@.*"));
+            words = (hasLogin ? WordSplitter.split(text) : list).iterator();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }

@@ -283,6 +283,27 @@ final class SettingsTest {
         assertEquals(List.of(), lines(settings));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "provider=os auth_url=https://k:5000/v3,user_name=bob,password=SECRET",
+                "http://u:{{x}}SECRET,more@c:8500",
+                "'provider=os auth_url='http://u:first,SECRET@c"
+            })
+    void showsNoPasswordBesideACommaInWhatToJoin(String text) {
+        Settings settings = settings("CONSUL_RETRY_JOIN=" + text);
+
+        assertFalse(lines(settings).toString().contains("SECRET"), lines(settings)::toString);
+        assertTrue(settings.agent().retryJoin().size() <= 1, "a URL was cut in two");
+    }
+
+    @Test
+    void refusesAUrlToJoinBehindAProviderStringAndAComma() {
+        Settings settings = settings("CONSUL_RETRY_JOIN='provider=aws tag_key=a',http://c:8500");
+
+        assertTrue(lines(settings).toString().contains("has the URL 'http://c:8500'"), lines(settings)::toString);
+    }
+
     /// Docker's --env-file keeps quotes.
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
