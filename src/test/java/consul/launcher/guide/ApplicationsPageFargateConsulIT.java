@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +68,11 @@ final class ApplicationsPageFargateConsulIT {
             assertEquals(TASK.address(), LocalCluster.value(client::logTail, () -> resolve("orders.service.consul")));
             assertEquals(Optional.of("alive"), server.statusOf(TASK.id()));
             assertFalse(client.answers(), "the API is open at the task's address");
-            String healthCheck = sidecar.requiredAt("/healthCheck/command/1").asText();
+            String healthCheck = sidecar.requiredAt("/healthCheck/command")
+                    .valueStream()
+                    .skip(1)
+                    .map(JsonNode::asText)
+                    .collect(Collectors.joining(" "));
             LocalCluster.until(
                     "the health check to pass",
                     () -> cluster.shell(client, healthCheck).exitCode() == 0);
