@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -110,12 +111,24 @@ public final class Running implements AutoCloseable {
         List<ProcessHandle> all = new ArrayList<>();
         // Once the parent is gone the others can't be found any more; its number may even be another's by now.
         if (process.isAlive()) {
+            freeze();
             try (Stream<ProcessHandle> descendants = process.descendants()) {
                 all.addAll(descendants.toList());
             }
             all.add(process.toHandle());
         }
         kill(all);
+    }
+
+    /// Otherwise it could start a child after its children were listed, as a launcher does that restarts Consul.
+    private void freeze() {
+        if (Command.of("kill", "-s", "STOP", pid()).run().exitCode() == 0) {
+            Eventually.until(
+                    () -> "the stop of " + this,
+                    () -> stat(process.toHandle())
+                            .filter(fields -> fields.getFirst().matches("[RS]"))
+                            .isEmpty());
+        }
     }
 
     /// Kills these, and returns when they are gone.
@@ -126,18 +139,22 @@ public final class Running implements AutoCloseable {
 
     /// A zombie is gone too, once its last thread is: its parent may never reap it.
     public static boolean isGone(ProcessHandle process) {
-        if (!process.isAlive()) {
-            return true;
-        }
+        return !process.isAlive()
+                || stat(process)
+                        .map(fields ->
+                                fields.getFirst().equals("Z") && fields.get(17).equals("1"))
+                        .orElse(true);
+    }
+
+    /// The fields behind the name, unless the process is gone: first the state, and as the 17th after it the number of
+    /// threads. <https://man7.org/linux/man-pages/man5/proc_pid_stat.5.html>
+    private static Optional<List<String>> stat(ProcessHandle process) {
         try {
-            // <https://man7.org/linux/man-pages/man5/proc_pid_stat.5.html>: behind the name in brackets comes the
-            // state, and as the 17th after it the number of threads.
             String stat = Files.readString(
                     Path.of("/proc", Long.toString(process.pid()), "stat"), StandardCharsets.ISO_8859_1);
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            return fields[0].equals("Z") && fields[17].equals("1");
+            return Optional.of(List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)));
         } catch (IOException e) {
-            return true;
+            return Optional.empty();
         }
     }
 
