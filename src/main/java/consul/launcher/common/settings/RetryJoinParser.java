@@ -37,11 +37,11 @@ final class RetryJoinParser {
     static Reading<List<String>> parse(Variable<?> source, String text) {
         Iterator<String> words;
         try {
-            // A URL's password may hold a comma, and is masked only if the URL stays whole.
-            List<String> list = WordSplitter.splitList(text);
-            boolean hasLogin = text.contains("@")
-                    && list.stream().anyMatch(it -> it.contains("://") && !it.matches("(?s)provider=.*@.*"));
-            words = (hasLogin ? WordSplitter.split(text) : list).iterator();
+            // A URL's password may hold a comma, and is masked only if the URL stays whole. A comma beside a quote
+            // marks a list, unless an entry is a bare URL.
+            boolean hasLogin = text.contains("://") && text.contains("@");
+            boolean isList = text.matches("(?s).*([\"'],|,[\"']).*") && !text.matches("(?s)(.*[\\s,])?\\w+://.*");
+            words = (hasLogin && !isList ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }
@@ -88,7 +88,7 @@ final class RetryJoinParser {
             refuse("has an empty entry", "remove the quotes with nothing in them");
         } else if (isTemplateOrProvider(entry)) {
             entries.add(entry);
-        } else if (entry.contains("://")) {
+        } else if (entry.matches("(?s)[^=]*://.*")) {
             refuse(
                     "has the URL '" + SecretMasker.url(entry) + "', but agents join by gossip",
                     "give host or host:8301");

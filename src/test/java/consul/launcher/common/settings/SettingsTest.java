@@ -287,6 +287,9 @@ final class SettingsTest {
     @ValueSource(
             strings = {
                 "provider=os auth_url=https://k:5000/v3,user_name=bob,password=SECRET",
+                "provider=os auth_url=https://k:5000/v3,user_name=bob@x,password=SECRET",
+                "'provider=os auth_url=https://k/v3 user_name=bob@x password='first,SECRET' region=a'",
+                "'provider=aws tag_key=a',http://u:SECRET,more@c:8500",
                 "http://u:{{x}}SECRET,more@c:8500",
                 "'provider=os auth_url='http://u:first,SECRET@c"
             })
@@ -295,6 +298,18 @@ final class SettingsTest {
 
         assertFalse(lines(settings).toString().contains("SECRET"), lines(settings)::toString);
         assertTrue(settings.agent().retryJoin().size() <= 1, "a URL was cut in two");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'provider=aws endpoint=https://ec2.example','provider=aws tag_value=ops@example'",
+                "-retry-join='provider=os auth_url=https://k/v3 user_name=bob@x',10.0.0.1",
+                "10.0.0.1,'auth_url=https://k/v3 user_name=bob@x provider=os'"
+            })
+    void separatesWhatToJoinAtACommaBesideAQuote(String text) {
+        assertEquals(
+                2, settings("CONSUL_RETRY_JOIN=" + text).agent().retryJoin().size());
     }
 
     @Test
