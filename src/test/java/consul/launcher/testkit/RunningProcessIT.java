@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 final class RunningProcessIT {
 
@@ -29,6 +30,24 @@ final class RunningProcessIT {
         List<ProcessHandle> left = named(name);
         Running.kill(left);
         assertEquals(List.of(), left);
+    }
+
+    @Test
+    void endsTheProcessOfAThreadThatWasInterrupted() {
+        Running running = Command.of("sleep", 600).start();
+        ProcessHandle process = ProcessHandle.of(running.pid()).orElseThrow();
+        Thread closer = Thread.ofPlatform().start(() -> {
+            Thread.currentThread().interrupt();
+            try {
+                running.close();
+            } catch (AssertionError e) {
+                // Such a thread needn't wait for the end.
+            }
+        });
+
+        try (running) {
+            Eventually.until(running::toString, () -> !closer.isAlive() && Running.isGone(process));
+        }
     }
 
     private static List<ProcessHandle> named(String name) {

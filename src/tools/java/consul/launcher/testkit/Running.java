@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -108,21 +107,22 @@ public final class Running implements AutoCloseable {
     /// Returns when all of it is gone, and so its ports are free and nothing more is written to its files.
     @Override
     public void close() {
-        List<ProcessHandle> all = new ArrayList<>();
         // Once the parent is gone the others can't be found any more; its number may even be another's by now.
         if (process.isAlive()) {
-            freeze();
-            try (Stream<ProcessHandle> descendants = process.descendants()) {
-                all.addAll(descendants.toList());
+            try {
+                freeze();
+            } finally {
+                kill(Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+                        .toList());
             }
-            all.add(process.toHandle());
         }
-        kill(all);
     }
 
     /// Otherwise it could start a child after its children were listed, as a launcher does that restarts Consul.
     private void freeze() {
-        if (Command.of("kill", "-s", "STOP", pid()).run().exitCode() == 0) {
+        // Not by Command: an interrupt would end its wait, and have it freeze the `kill` in turn.
+        Process kill = Unchecked.io(() -> new ProcessBuilder("kill", "-s", "STOP", Long.toString(pid())).start());
+        if (kill.onExit().join().exitValue() == 0) {
             Eventually.until(
                     () -> "the stop of " + this,
                     () -> stat(process.toHandle())
