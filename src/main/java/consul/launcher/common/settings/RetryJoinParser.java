@@ -37,11 +37,11 @@ final class RetryJoinParser {
     static Reading<List<String>> parse(Variable<?> source, String text) {
         Iterator<String> words;
         try {
-            // A URL's password may hold a comma, and is masked only if the URL stays whole. A comma beside a quote
-            // marks a list, unless an entry is a bare URL.
+            // No comma may cut a password, as one could if an @ is outside quotes, or a quote is inside a word.
             boolean hasLogin = text.contains("://") && text.contains("@");
-            boolean isList = text.matches("(?s).*([\"'],|,[\"']).*") && !text.matches("(?s)(.*[\\s,])?\\w+://.*");
-            words = (hasLogin && !isList ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
+            String emptied = text.replaceAll("\"(?:\\\\.|[^\"])*+\"|'[^']*'", "'");
+            boolean mayBeCut = hasLogin && emptied.matches("(?s).*(@|'[^\\s,]|[^\\s,=]').*");
+            words = (mayBeCut ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }

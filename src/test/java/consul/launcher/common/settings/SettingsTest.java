@@ -290,6 +290,9 @@ final class SettingsTest {
                 "provider=os auth_url=https://k:5000/v3,user_name=bob@x,password=SECRET",
                 "'provider=os auth_url=https://k/v3 user_name=bob@x password='first,SECRET' region=a'",
                 "'provider=aws tag_key=a',http://u:SECRET,more@c:8500",
+                "-retry-join=http://u:SECRET,more@c:8500,'provider=aws tag_key=a'",
+                "'provider=os auth_url=https://k/v3 user_name=bob@x password=',SECRET''",
+                "'provider=os auth_url=https://k/v3 user_name=bob@x password='first,SECRET' region=a',",
                 "http://u:{{x}}SECRET,more@c:8500",
                 "'provider=os auth_url='http://u:first,SECRET@c"
             })
@@ -305,9 +308,10 @@ final class SettingsTest {
             strings = {
                 "'provider=aws endpoint=https://ec2.example','provider=aws tag_value=ops@example'",
                 "-retry-join='provider=os auth_url=https://k/v3 user_name=bob@x',10.0.0.1",
+                "\"provider=os auth_url=https://k/v3 user_name=bob@x password=\\\"a,b\\\"\",10.0.0.1",
                 "10.0.0.1,'auth_url=https://k/v3 user_name=bob@x provider=os'"
             })
-    void separatesWhatToJoinAtACommaBesideAQuote(String text) {
+    void separatesAQuotedProviderStringWithALoginAtAComma(String text) {
         assertEquals(
                 2, settings("CONSUL_RETRY_JOIN=" + text).agent().retryJoin().size());
     }
