@@ -39,7 +39,7 @@ final class RetryJoinParser {
         try {
             // No comma may cut a password, as one could if an @ is outside quotes, or a quote is inside a word.
             boolean hasLogin = text.contains("://") && text.contains("@");
-            String emptied = text.replaceAll("\"(?:\\\\.|[^\"])*+\"|'[^']*'", "'");
+            String emptied = text.replaceAll("\"(?:\\\\.|[^\"])*+\"?|'[^']*'?", "'");
             boolean mayBeCut = hasLogin && emptied.matches("(?s).*(@|'[^\\s,]|[^\\s,=]').*");
             words = (mayBeCut ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
         } catch (IllegalArgumentException e) {
