@@ -120,8 +120,8 @@ public final class Running implements AutoCloseable {
 
     /// Otherwise it could start a child after its children were listed, as a launcher does that restarts Consul.
     private void freeze() {
-        // Not by Command: an interrupt would end its wait, and have it freeze the `kill` in turn.
-        Process kill = Unchecked.io(() -> new ProcessBuilder("kill", "-s", "STOP", Long.toString(pid())).start());
+        // Not by run(): an interrupt would end its wait, and have it freeze the `kill` in turn.
+        Process kill = Command.of("kill", "-s", "STOP", pid()).start().process;
         if (kill.onExit().join().exitValue() == 0) {
             Eventually.until(
                     () -> "the stop of " + this,
