@@ -42,6 +42,7 @@ final class ArchitectureTest {
             "host.container",
             "host.metadata",
             "host.process",
+            "agent.version",
             "agent.data",
             "agent.config",
             "agent.command",

@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
@@ -21,24 +22,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class CloudAutoJoinTest {
 
+    /// Such an agent isn't joined through its API, so its start depends on Consul's search.
+    private static final Discovery AT_OWN_PACE =
+            discoveryOf("-retry-join=provider=aws tag_key=a tag_value=b", "-retry-interval=5s");
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            1.21.5     | AWS_ENDPOINT_URL     | UNREACHABLE | ^^
+            1.21.4     | AWS_ENDPOINT_URL     | UNREACHABLE | ^^
+            1.21.5     | OTHER                | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.api.aws, which can't be reached
             1.22.0     | AWS_ENDPOINT_URL     | CONNECTED   | this Consul can't search by tag while AWS_ENDPOINT_URL is set
             2.0.0      | AWS_ENDPOINT_URL_EC2 | CONNECTED   | this Consul can't search by tag while AWS_ENDPOINT_URL_EC2 is set
-            1.23.0-dev | OTHER                | CONNECTED   | ^^
-            1.23.0-dev | OTHER                | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.api.aws, which can't be reached
-            1.23.0-dev | HTTPS_PROXY          | CONNECTED   | this Consul searches by tag at ec2.eu-west-1.api.aws, which the proxy may not allow
+            2.0.1      | OTHER                | CONNECTED   | ^^
+            2.0.1      | OTHER                | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.api.aws, which can't be reached
+            2.0.1      | HTTPS_PROXY          | CONNECTED   | this Consul searches by tag at ec2.eu-west-1.api.aws, which the proxy may not allow
             """)
     void namesWhatKeepsConsulFromSearchingByTag(String version, String variable, Reach reach, String obstacle) {
         Optional<SearchObstacle> found = search(version, variable, reach).obstacle(Discovery.NONE);
 
         assertEquals(obstacle, found.map(SearchObstacle::text).orElse(""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.0.2,       OTHER",
+        "2.1.1,       OTHER",
+        "2.1.1,       HTTPS_PROXY",
+        "2.1.1,       AWS_ENDPOINT_URL_EC2",
+        "3.0.0-dev,   OTHER",
+        "1.21.19+ent, OTHER"
+    })
+    void neitherProbesNorSearchesForAConsulThatAsksTheUsualEndpointAgain(String version, String variable) {
+        var egress = new Egress(() -> false, endpoint -> fail("a probe of " + endpoint));
+        CloudAutoJoin search = search(version, variable, egress);
+
+        assertEquals(Optional.empty(), search.obstacle(AT_OWN_PACE));
+        assertEquals(PassedServers.NONE, search.serversToPass(AT_OWN_PACE, _ -> {}, new RecordedLog().log()));
+    }
+
+    @Test
+    void namesACustomEndpointThatACurrentConsulRefusesBesideTheDualStackSetting() {
+        var variables = Map.of("AWS_ENDPOINT_URL_EC2", "http://127.0.0.1:1", "AWS_USE_DUALSTACK_ENDPOINT", "true");
+
+        Optional<SearchObstacle> found = search("2.1.1", variables, new Egress(() -> false, _ -> Reach.CONNECTED))
+                .obstacle(Discovery.NONE);
+
+        assertEquals(Optional.of(true), found.map(SearchObstacle::failsAtOnce));
     }
 
     /// With its own `-retry-interval` the agent isn't joined through its API, so it must not wait for the search.
@@ -63,10 +97,12 @@ final class CloudAutoJoinTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            1.21.5 | OTHER       | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.amazonaws.com, which can't be reached without IPv4
-            1.21.5 | OTHER       | CONNECTED   | ^^
-            1.21.5 | HTTPS_PROXY | UNREACHABLE | ^^
+            1.21.4 | OTHER       | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.amazonaws.com, which can't be reached without IPv4
+            1.21.4 | OTHER       | CONNECTED   | ^^
+            1.21.4 | HTTPS_PROXY | UNREACHABLE | ^^
             1.22.0 | OTHER       | CONNECTED   | ^^
+            2.1.1  | OTHER       | UNREACHABLE | this Consul searches by tag at ec2.eu-west-1.amazonaws.com, which can't be reached without IPv4
+            2.1.1  | AWS_ENDPOINT_URL_EC2 | UNREACHABLE | ^^
             """)
     void namesWhatKeepsConsulFromSearchingWithoutIpv4(String version, String variable, Reach reach, String obstacle) {
         var ipv6Only = new Egress(() -> true, _ -> reach);
@@ -76,7 +112,6 @@ final class CloudAutoJoinTest {
         assertEquals(obstacle, found.map(SearchObstacle::text).orElse(""));
     }
 
-    /// With go-discover 1.2 or later, Consul asks the usual endpoint by default.
     @ParameterizedTest
     @CsvSource({
         "true, UNREACHABLE, '', true",
@@ -91,7 +126,7 @@ final class CloudAutoJoinTest {
                 discoveryOf("-retry-join", "provider=aws tag_key=a tag_value=b " + option, "-retry-interval=5s");
 
         PassedServers passed =
-                search("2.0.0", "OTHER", egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
+                search("2.1.1", "OTHER", egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
 
         assertEquals(isTold ? Map.of("AWS_USE_DUALSTACK_ENDPOINT", "true") : Map.of(), passed.environment());
         assertEquals(Optional.empty(), passed.obstacle(), "the start doesn't wait for the launcher's own search");
@@ -104,7 +139,7 @@ final class CloudAutoJoinTest {
         Discovery discovery = discoveryOf("-retry-join=provider=aws tag_key=a tag_value=b", "-retry-interval=5s", flag);
 
         PassedServers passed =
-                search("2.0.0", variable, egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
+                search("2.1.1", variable, egress).serversToPass(discovery, _ -> {}, new RecordedLog().log());
 
         assertEquals(Map.of(), passed.environment());
     }
@@ -124,8 +159,12 @@ final class CloudAutoJoinTest {
     }
 
     private static CloudAutoJoin search(String version, String variable, Egress egress) {
+        return search(version, Map.of(variable, "http://127.0.0.1:1"), egress);
+    }
+
+    private static CloudAutoJoin search(String version, Map<String, String> variables, Egress egress) {
         return new CloudAutoJoin(
-                Settings.read(new Environment(Map.of(variable, "http://127.0.0.1:1"))),
+                Settings.read(new Environment(variables)),
                 CommandLine.instance("i-0123456789abcdef0", "eu-west-1", NetworkMode.HOST),
                 _ -> new CommandRunner.Result(0, "Consul v" + version + "\n"),
                 /* hasRoomForOperator= */ true,

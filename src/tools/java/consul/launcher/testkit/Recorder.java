@@ -68,8 +68,7 @@ public final class Recorder {
         String script = """
                 #!/bin/sh
                 # The launcher's own question for the version is no command of the user.
-                # From 1.22 on, the launcher would search for the servers itself.
-                [ "$*${CONSUL_LAUNCHER_LC_ALL+ from the JVM}" != 'version from the JVM' ] || { echo Consul v1.21.0; exit; }
+                [ "$*${CONSUL_LAUNCHER_LC_ALL+ from the JVM}" != 'version from the JVM' ] || { echo Consul v2.1.1; exit; }
                 caller_path=$PATH
                 PATH=/usr/sbin:/usr/bin:/sbin:/bin
                 call=$(mktemp -d %s/.XXXXXXXXXX) || exit 250

@@ -137,7 +137,7 @@ public record ConfiguredAgent(AgentSettings variables, ExplicitSettings explicit
         return explicit.findUnderAnyName(key).isPresent();
     }
 
-    /// Why Consul 1.15.3 or newer will refuse to start this server with its data; empty if it won't.
+    /// Why Consul will refuse to start this server with its data; empty if it won't.
     public Optional<String> refusalToRejoin(Path data, Instant now) {
         if (!isServer()) {
             return Optional.empty();

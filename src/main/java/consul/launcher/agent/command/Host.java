@@ -1,5 +1,6 @@
 package consul.launcher.agent.command;
 
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.variable.Sourced;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,9 +31,9 @@ public record Host(
         Sourced<List<String>> foundServers,
         Supplier<Optional<ConsulVersion>> reportedVersion) {
 
-    /// Assumes a current Consul if the binary doesn't report its version.
+    /// Assumes the newest Consul if the binary doesn't report its version.
     ConsulVersion version() {
-        return reportedVersion.get().orElse(ConsulVersion.CURRENT);
+        return reportedVersion.get().orElse(ConsulVersion.NEWEST);
     }
 
     public enum Network {

@@ -1,6 +1,8 @@
 package consul.launcher.agent.command;
 
 import consul.launcher.agent.config.Flag;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.time.Duration;
@@ -40,43 +42,36 @@ record LookupFlags(ConfiguredAgent agent, Host host, Diagnostics diagnostics) {
         if (timeout.isEmpty()) {
             return List.of();
         }
+        // Consul refuses to start with a key that it lacks.
         Optional<ConsulVersion> version = host.reportedVersion().get();
-        if (version.isEmpty() || !hasRpcClientTimeout(version.get())) {
-            diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT
-                    + " not used: it needs a binary that reports Consul 1.11.11, 1.12.6, 1.13.3 or newer");
+        if (version.isEmpty() || !version.get().has(ConsulTrait.RPC_CLIENT_TIMEOUT)) {
+            diagnostics.note(Variables.CONSUL_RPC_CLIENT_TIMEOUT + " not used: it needs a binary that reports Consul "
+                    + ConsulTrait.RPC_CLIENT_TIMEOUT.firstReleases() + " or newer");
             return List.of();
         }
         String setting = "limits{rpc_client_timeout=\"" + timeout.get().toMillis() + "ms\"}";
         return List.of(Flag.of(Variables.CONSUL_RPC_CLIENT_TIMEOUT.origin(), "-hcl=" + setting));
     }
 
-    /// Consul refuses to start with a key that it lacks. Three series got this one at once (hashicorp/consul#14965).
-    private static boolean hasRpcClientTimeout(ConsulVersion version) {
-        return !version.isBefore(1, 14)
-                || version.hasPatch(1, 13, 3)
-                || version.hasPatch(1, 12, 6)
-                || version.hasPatch(1, 11, 11);
-    }
-
-    /// Since Consul 2.0.4 a server closes an RPC stream that is idle for as long as its handshake timeout, and a write
-    /// that a client sends on that stream fails (hashicorp/consul#23923). Builds before 2.0 was released are 1.23.
+    /// Keeps writes after a quiet time from failing. The timeout also ends silent connections, so it stays on in each
+    /// release without that bug.
     List<Flag> idleRpcStreams() {
-        if (!agent.isServer() || host.version().isBefore(1, 23)) {
+        if (!agent.isServer() || !host.version().has(ConsulTrait.CLOSING_OF_IDLE_RPC_STREAMS)) {
             return List.of();
         }
         Origin origin = Origin.byDefault("keeps idle RPC streams open");
         return List.of(Flag.of(origin, "-hcl=limits{rpc_handshake_timeout=\"0s\"}"));
     }
 
-    /// Consul refuses to start with this key on a server, and before 1.9.
+    /// Consul refuses to start with this key on a server, and if it lacks the key.
     List<Flag> reconnectTimeout() {
         Optional<Duration> timeout = agent.variables().value(Variables.CONSUL_RECONNECT_TIMEOUT);
         if (timeout.isEmpty()) {
             return List.of();
         }
-        if (agent.mayBeServer() || host.version().isBefore(1, 9)) {
-            diagnostics.note(
-                    Variables.CONSUL_RECONNECT_TIMEOUT + " not used: it needs a client of Consul 1.9 or newer");
+        if (agent.mayBeServer() || !host.version().has(ConsulTrait.RECONNECT_TIMEOUT)) {
+            diagnostics.note(Variables.CONSUL_RECONNECT_TIMEOUT + " not used: it needs a client of Consul "
+                    + ConsulTrait.RECONNECT_TIMEOUT.firstReleases() + " or newer");
             return List.of();
         }
         String setting = "advertise_reconnect_timeout=\"" + timeout.get().toSeconds() + "s\"";

@@ -123,7 +123,7 @@ public record ApiExposure(ExplicitSettings explicit) {
                 .isPresent();
     }
 
-    /// Consul before 1.11 also enables ACLs if `acl_datacenter` is set.
+    /// Consul also enables ACLs if the deprecated `acl_datacenter` is set.
     public boolean hasAcls() {
         return explicit.has("acl.enabled") ? explicit.isOn("acl.enabled") : explicit.has("acl_datacenter");
     }

@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// The flags of `consul agent`, of 1.8 to the newest release, by whether they take a value. Sources: `consul agent
-/// -help` of 1.8.7 and agent/config/flags.go since (auto-reload-config, grpc-tls-port, read-replica came later).
+/// -help` of 1.8.7 and agent/config/flags.go since (auto-reload-config, grpc-tls-port, read-replica and token-dirs
+/// came later).
 public final class FlagNames {
 
     /// Never take the next word.
@@ -22,7 +23,7 @@ public final class FlagNames {
             log-rotate-duration log-rotate-max-files max-query-time node node-id node-meta pid-file primary-gateway
             protocol raft-protocol recursor retry-interval retry-interval-wan retry-join retry-join-wan retry-max
             retry-max-wan segment serf-lan-allowed-cidrs serf-lan-bind serf-lan-port serf-wan-allowed-cidrs
-            serf-wan-bind serf-wan-port server-port ui-content-path ui-dir""");
+            serf-wan-bind serf-wan-port server-port token-dirs ui-content-path ui-dir""");
 
     private FlagNames() {}
 

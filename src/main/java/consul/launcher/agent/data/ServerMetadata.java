@@ -1,5 +1,6 @@
 package consul.launcher.agent.data;
 
+import consul.launcher.agent.version.ConsulTrait;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.time.Durations;
@@ -12,9 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// `server_metadata.json` in a server's data directory, which records when the server was last running. Consul 1.15.3
-/// and newer writes it once an hour, and not atomically. Consul refuses to start a server that was off for longer than
-/// `server_rejoin_age_max`, or whose file is damaged (consul#20722).
+/// `server_metadata.json` in a server's data directory, which records when the server was last running. A Consul
+/// with [ConsulTrait#REJOIN_AGE_LIMIT] writes it once an hour, and not atomically. It refuses to start a server that
+/// was off for longer than `server_rejoin_age_max`, or whose file is damaged (consul#20722).
 public final class ServerMetadata {
 
     private static final Duration DEFAULT_MAX_AGE = Duration.ofDays(7);
@@ -26,13 +27,14 @@ public final class ServerMetadata {
 
     private ServerMetadata() {}
 
-    /// Why Consul 1.15.3 or newer will refuse to start, with the remedy; empty if it will start, or an older Consul
-    /// wrote the data.
+    /// Why such a Consul will refuse to start, with the remedy; empty if it will start, or an older Consul wrote
+    /// the data.
     ///
     /// @param maxAge `server_rejoin_age_max`; empty if the user doesn't set it
     public static Optional<String> refusal(Path data, Optional<String> maxAge, Instant now) {
         Path file = data.resolve(NAME);
-        String damaged = file + " is damaged, so Consul 1.15.3 and newer refuses to start: delete that file";
+        String consul = "Consul " + ConsulTrait.REJOIN_AGE_LIMIT.firstReleases() + " and newer";
+        String damaged = file + " is damaged, so " + consul + " refuses to start: delete that file";
         try {
             if (Files.size(file) > LONGEST) {
                 return Optional.of(damaged);
@@ -44,7 +46,7 @@ public final class ServerMetadata {
                 return Optional.empty();
             }
             return Optional.of("this server was last up at " + seen + " according to " + file + ", more than "
-                    + most.toHours() + " h ago (server_rejoin_age_max), so Consul 1.15.3 and newer refuses to rejoin:"
+                    + most.toHours() + " h ago (server_rejoin_age_max), so " + consul + " refuses to rejoin:"
                     + " delete that file, as when all servers were off. Only if the other servers have a leader and"
                     + " the data, empty " + data + " instead, so that it joins as a new server");
         } catch (IOException e) {

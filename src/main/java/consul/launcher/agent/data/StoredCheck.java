@@ -63,7 +63,7 @@ public record StoredCheck(String file, JsonNode stored) {
         return stored.path("Token").asText();
     }
 
-    /// Whether the file has the name that Consul before 1.11 gave it. A later Consul renames it.
+    /// Whether the file has the name that Consul gives it without [ConsulTrait#CHECK_FILES_BY_SHA256].
     public boolean isNamedByMd5() {
         return file.length() == MD5_DIGITS;
     }

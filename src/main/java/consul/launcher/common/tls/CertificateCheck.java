@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /// Finds faults in certificates that let Consul start, but keep it from joining its cluster.
 ///
-/// @param refusesSha1 whether Consul refuses SHA-1 signatures, as it does since 1.12, which was built with Go 1.18
+/// @param refusesSha1 whether Consul refuses SHA-1 signatures
 public record CertificateCheck(
         Instant now, boolean refusesSha1, Consumer<Problem> problems, Consumer<String> warnings) {
 

@@ -1,6 +1,6 @@
 package consul.launcher.start.context;
 
-import consul.launcher.agent.command.ConsulVersion;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ScreenText;

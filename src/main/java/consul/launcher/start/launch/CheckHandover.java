@@ -1,12 +1,13 @@
 package consul.launcher.start.launch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.CheckCopies;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.StoredCheck;
 import consul.launcher.agent.data.StoredRegistrations;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.log.Log;
@@ -98,8 +99,7 @@ final class CheckHandover {
     /// have both names, and Consul exits if it has deleted one that it has yet to read.
     private List<StoredCheck> deletedByConsul(List<StoredCheck> stored) {
         // The launcher has asked while it waited, and the runner keeps the answer.
-        Optional<ConsulVersion> version = ConsulVersion.ask(context.runner());
-        boolean namesByMd5 = version.filter(found -> found.isBefore(1, 11)).isPresent();
+        boolean namesByMd5 = !ConsulVersion.askOrNewest(context.runner()).has(ConsulTrait.CHECK_FILES_BY_SHA256);
         Set<String> withOtherName = stored.stream()
                 .filter(check -> check.isNamedByMd5() != namesByMd5)
                 .map(StoredCheck::id)

@@ -1,8 +1,9 @@
 package consul.launcher.start.plan;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.config.ConsulOption;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.SecuritySettings.AclDefault;
@@ -106,6 +107,6 @@ record AclPlanner(Settings settings, ConsulVersion version, ConfigDraft draft) {
     }
 
     private boolean hasOldNames() {
-        return version.isBefore(1, 11);
+        return !version.has(ConsulTrait.RENAMED_TOKENS);
     }
 }

@@ -2,12 +2,12 @@ package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.AgentCommandBuilder;
 import consul.launcher.agent.command.ConfiguredAgent;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.command.Host;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Origin;

@@ -1,7 +1,8 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Message;
 import consul.launcher.common.settings.ContainerSettings;
@@ -31,10 +32,8 @@ import java.util.stream.Stream;
 /// Checks whether Consul's cloud auto-join, its own search by tag, can work here. If it can't, the launcher searches
 /// instead.
 ///
-/// Since 1.22 Consul asks EC2's dual-stack endpoint, `ec2.REGION.api.aws`. Many private subnets don't reach it, and the
-/// search fails at once if `AWS_ENDPOINT_URL` or `AWS_ENDPOINT_URL_EC2` is set. An earlier Consul asks the usual
-/// endpoint, which has only IPv4. So does a Consul with go-discover 1.2 or later, unless `AWS_USE_DUALSTACK_ENDPOINT`
-/// is set. Its version doesn't show which go-discover it has.
+/// Consul asks EC2's usual endpoint, which has only IPv4. Some releases ask the dual-stack endpoint
+/// `ec2.REGION.api.aws` instead, which many private subnets don't reach. [ConsulTrait] says which do.
 ///
 /// @param hasRoomForOperator whether an operator may stay beside Consul. One that ends before Consul starts always may
 public record CloudAutoJoin(
@@ -67,11 +66,8 @@ public record CloudAutoJoin(
         if (!discovery.searchesByTag() || joinsByApi) {
             return PassedServers.NONE;
         }
-        Optional<SearchObstacle> obstacle = obstacle(discovery);
-        if (obstacle.isEmpty()) {
-            return new PassedServers(PassedServers.NONE.addresses(), obstacle, needsDualStack(discovery));
-        }
-        return search(obstacle, discovery, warnings, log);
+        PassedServers outlook = examine(discovery);
+        return outlook.obstacle().isEmpty() ? outlook : search(outlook, discovery, warnings, log);
     }
 
     /// Whether the operator tries to join the starting agent through its API.
@@ -83,30 +79,12 @@ public record CloudAutoJoin(
 
     /// Searches even if nothing seems to be in the way of Consul's search.
     public PassedServers search(Discovery discovery, Consumer<String> warnings, Log log) {
-        return search(obstacle(discovery), discovery, warnings, log);
+        return search(examine(discovery), discovery, warnings, log);
     }
 
-    private PassedServers search(
-            Optional<SearchObstacle> obstacle, Discovery discovery, Consumer<String> warnings, Log log) {
+    private PassedServers search(PassedServers outlook, Discovery discovery, Consumer<String> warnings, Log log) {
         List<String> addresses = findAddresses(discovery, warnings, log);
-        Origin origin = Origin.metadata("EC2 API, by the servers' tag");
-        return new PassedServers(
-                new Sourced<>(addresses, origin), obstacle, obstacle.isEmpty() && needsDualStack(discovery));
-    }
-
-    /// For a search without an obstacle: whether the usual endpoint can't be reached, and the user hasn't chosen one.
-    private boolean needsDualStack(Discovery discovery) {
-        Ec2ApiSettings api = settings.ec2Api();
-        boolean mayBeChosen = api.dualStack().isPresent() || api.fips() || discovery.mayHaveOwnEndpoint();
-        return !mayBeChosen && !hasAwsConfigFile() && obstacleAtIpv4Endpoint().isPresent();
-    }
-
-    /// Consul's AWS SDK takes an endpoint from that file too. Consul runs as this user, or as the image's `consul`.
-    private boolean hasAwsConfigFile() {
-        Environment environment = settings.environment();
-        Stream<String> homes = Stream.of(environment.get("HOME").orElse("/"), "/home/consul");
-        return environment.has(Variables.AWS_CONFIG_FILE)
-                || homes.anyMatch(home -> new File(home, ".aws/config").exists());
+        return outlook.withAddresses(addresses, Origin.metadata("EC2 API, by the servers' tag"));
     }
 
     private List<String> findAddresses(Discovery discovery, Consumer<String> warnings, Log log) {
@@ -129,7 +107,48 @@ public record CloudAutoJoin(
 
     /// Empty if nothing is in the way of Consul's search.
     public Optional<SearchObstacle> obstacle(Discovery discovery) {
-        return asksDualStack() ? obstacleAtDualStackEndpoint(discovery) : obstacleAtIpv4Endpoint();
+        return examine(discovery).obstacle();
+    }
+
+    /// What is in the way of Consul's search, or what that search needs. The result has no addresses yet.
+    private PassedServers examine(Discovery discovery) {
+        ConsulVersion version = ConsulVersion.askOrNewest(runner);
+        if (version.has(ConsulTrait.SEARCH_ONLY_BY_DUAL_STACK)) {
+            return PassedServers.beforeSearch(obstacleAtDualStackEndpoint(discovery));
+        }
+        if (!version.has(ConsulTrait.SEARCH_BY_ENDPOINT_VARIABLES)) {
+            return PassedServers.beforeSearch(obstacleAtIpv4Endpoint());
+        }
+        if (settings.ec2Api().dualStack().orElse(false)) {
+            return PassedServers.beforeSearch(refusalOfCustomEndpoint());
+        }
+        if (mayHaveChosenEndpoint(discovery)) {
+            return PassedServers.NONE;
+        }
+        Optional<SearchObstacle> obstacle = obstacleAtIpv4Endpoint();
+        return obstacle.isPresent() && reachesDualStackEndpoint()
+                ? PassedServers.BY_DUAL_STACK
+                : PassedServers.beforeSearch(obstacle);
+    }
+
+    private boolean mayHaveChosenEndpoint(Discovery discovery) {
+        Ec2ApiSettings api = settings.ec2Api();
+        boolean byVariable = api.endpoint().isPresent() || api.dualStack().isPresent() || api.fips();
+        return byVariable || discovery.mayHaveOwnEndpoint() || hasAwsConfigFile();
+    }
+
+    private boolean reachesDualStackEndpoint() {
+        return region().map(CloudAutoJoin::dualStackEndpoint)
+                .filter(endpoint -> egress.probe().apply(endpoint) == Reach.CONNECTED)
+                .isPresent();
+    }
+
+    /// Consul's AWS SDK takes an endpoint from that file too. Consul runs as this user, or as the image's `consul`.
+    private boolean hasAwsConfigFile() {
+        Environment environment = settings.environment();
+        Stream<String> homes = Stream.of(environment.get("HOME").orElse("/"), "/home/consul");
+        return environment.has(Variables.AWS_CONFIG_FILE)
+                || homes.anyMatch(home -> new File(home, ".aws/config").exists());
     }
 
     private Optional<SearchObstacle> obstacleAtIpv4Endpoint() {
@@ -146,10 +165,8 @@ public record CloudAutoJoin(
     }
 
     private Optional<SearchObstacle> obstacleAtDualStackEndpoint(Discovery discovery) {
-        Optional<Sourced<URI>> custom = settings.ec2Api().endpoint();
-        if (custom.isPresent()) {
-            return Optional.of(SearchObstacle.immediate("this Consul can't search by tag while "
-                    + custom.get().origin().detail() + " is set"));
+        if (settings.ec2Api().endpoint().isPresent()) {
+            return refusalOfCustomEndpoint();
         }
         Optional<String> region = region();
         if (region.isEmpty()) {
@@ -180,6 +197,14 @@ public record CloudAutoJoin(
         return Optional.of(new SearchObstacle(text, /* failsAtOnce= */ true, environment));
     }
 
+    /// For a search by the dual-stack endpoint: AWS's SDK refuses that if a variable names an endpoint.
+    private Optional<SearchObstacle> refusalOfCustomEndpoint() {
+        return settings.ec2Api()
+                .endpoint()
+                .map(custom -> SearchObstacle.immediate("this Consul can't search by tag while "
+                        + custom.origin().detail() + " is set"));
+    }
+
     private Optional<String> region() {
         return settings.agent().region().or(identity::region).map(Sourced::value);
     }
@@ -200,10 +225,5 @@ public record CloudAutoJoin(
     private static URI dualStackEndpoint(String region) {
         String domain = region.startsWith("cn-") ? "api.amazonwebservices.com.cn" : "api.aws";
         return URI.create("https://ec2." + region + "." + domain);
-    }
-
-    private boolean asksDualStack() {
-        Optional<ConsulVersion> version = ConsulVersion.ask(runner);
-        return version.isPresent() && !version.get().isBefore(1, 22);
     }
 }

@@ -21,6 +21,14 @@ public record PassedServers(
 
     private static final String DUAL_STACK = Variables.AWS_USE_DUALSTACK_ENDPOINT.name();
 
+    /// For a Consul whose search works once it is told to ask the dual-stack endpoint.
+    static final PassedServers BY_DUAL_STACK =
+            new PassedServers(NONE.addresses(), Optional.empty(), /* needsDualStack= */ true);
+
+    static PassedServers beforeSearch(Optional<CloudAutoJoin.SearchObstacle> obstacle) {
+        return new PassedServers(NONE.addresses(), obstacle, /* needsDualStack= */ false);
+    }
+
     public PassedServers withAddresses(List<String> others, Origin origin) {
         return new PassedServers(new Sourced<>(others, origin), obstacle, needsDualStack);
     }

@@ -1,8 +1,9 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.ConfiguredAgent;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.data.RaftStores;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.CommandRunner;
@@ -36,18 +37,18 @@ record RaftStoreCheck(ConfiguredAgent agent, CommandRunner runner, LaunchProblem
         if (!usesWal()) {
             refuse(
                     "this Consul would ignore the log in " + stores.wal() + ", and begin an empty " + stores.bolt(),
-                    "run Consul 1.20 or newer without " + BACKEND + " = \"boltdb\"");
+                    "run Consul " + ConsulTrait.WAL_BY_DEFAULT.firstReleases() + " or newer without " + BACKEND
+                            + " = \"boltdb\"");
         }
     }
 
-    /// Consul has that backend since 1.15, and as its default since 1.20.
     private boolean usesWal() {
         Optional<String> backend = agent.explicit().value(BACKEND);
         if (backend.equals(Optional.of("boltdb"))) {
             return false;
         }
         boolean mayBeChosen = backend.isPresent() || !agent.explicit().isComplete();
-        return !ConsulVersion.askOrCurrent(runner).isBefore(1, mayBeChosen ? 15 : 20);
+        return ConsulVersion.askOrNewest(runner).has(mayBeChosen ? ConsulTrait.WAL : ConsulTrait.WAL_BY_DEFAULT);
     }
 
     /// A leader fills the gaps in a follower's log, so a warning is enough. But a cluster's only server can't get the

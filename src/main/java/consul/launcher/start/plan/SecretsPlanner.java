@@ -1,9 +1,9 @@
 package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.ConfiguredAgent;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.SecretSettings;
 import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.SecuritySettings.ServerAccess;
@@ -64,7 +64,7 @@ public record SecretsPlanner(
             return config;
         }
         var draft = new ConfigDraft(environment, agent, config, diagnostics);
-        ConsulVersion version = ConsulVersion.askOrCurrent(context.runner());
+        ConsulVersion version = ConsulVersion.askOrNewest(context.runner());
         if (usesAcls) {
             new AclPlanner(context.settings(), version, draft).plan();
         }

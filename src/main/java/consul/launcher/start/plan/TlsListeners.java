@@ -2,10 +2,11 @@ package consul.launcher.start.plan;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.config.ApiExposure;
 import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -24,10 +25,12 @@ record TlsListeners(Settings settings, ConsulVersion version, ConfigDraft draft)
     void planServer() {
         planHttps();
         keepGrpcPlain(GRPC_TLS_PORT);
-        if (version.isBefore(1, 14) && hasGrpc() && draft.config().settings().containsKey("ports.https")) {
+        boolean hasHttps = draft.config().settings().containsKey("ports.https");
+        if (!version.has(ConsulTrait.GRPC_TLS_PORT) && hasGrpc() && hasHttps) {
             draft.diagnostics()
-                    .warn("before Consul 1.14 the gRPC port speaks TLS once a server has HTTPS: give its callers"
-                            + " CONSUL_TLS_CA, and set ports.https yourself to end this warning");
+                    .warn("before Consul " + ConsulTrait.GRPC_TLS_PORT.firstReleases()
+                            + " the gRPC port speaks TLS once a server has HTTPS: give its callers CONSUL_TLS_CA, and"
+                            + " set ports.https yourself to end this warning");
         }
         if (settings.security().isStrict()) {
             checkStrict();
@@ -61,9 +64,9 @@ record TlsListeners(Settings settings, ConsulVersion version, ConfigDraft draft)
         }
     }
 
-    /// Since 1.14 Consul refuses to start with a certificate and `ports.grpc`, unless `ports.grpc_tls` is set too.
+    /// Consul refuses to start with a certificate and `ports.grpc`, unless `ports.grpc_tls` is set too.
     private void keepGrpcPlain(int tlsPort) {
-        if (!version.isBefore(1, 14) && hasGrpc()) {
+        if (version.has(ConsulTrait.GRPC_TLS_PORT) && hasGrpc()) {
             draft.set("ports.grpc_tls", IntNode.valueOf(tlsPort));
         }
     }

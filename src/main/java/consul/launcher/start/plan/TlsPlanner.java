@@ -6,10 +6,11 @@ import static consul.launcher.common.settings.Variables.CONSUL_TLS_KEY;
 import static consul.launcher.common.settings.Variables.CONSUL_TLS_VERIFY;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.SecuritySettings.TlsVerify;
 import consul.launcher.common.tls.CertificateCheck;
 import consul.launcher.common.variable.Environment;
@@ -32,18 +33,18 @@ final class TlsPlanner {
     private final TlsListeners listeners;
     private final GeneratedFiles files;
 
-    /// Before Consul 1.12 the keys are at the top level, not below `tls`.
+    /// Whether the keys are at the top level, not below `tls`.
     private final boolean hasFlatKeys;
 
     TlsPlanner(LauncherContext context, ConsulVersion version, ConfigDraft draft, GeneratedFiles files) {
         this.draft = draft;
         Diagnostics diagnostics = draft.diagnostics();
-        boolean refusesSha1 = !version.isBefore(1, 12);
+        boolean refusesSha1 = version.has(ConsulTrait.REFUSAL_OF_SHA1);
         this.check = new CertificateCheck(
                 context.clock().instant(), refusesSha1, diagnostics.problems()::add, diagnostics::warn);
         this.listeners = new TlsListeners(context.settings(), version, draft);
         this.files = files;
-        this.hasFlatKeys = version.isBefore(1, 12);
+        this.hasFlatKeys = !version.has(ConsulTrait.TLS_SECTION);
     }
 
     static boolean isAskedFor(Environment environment) {

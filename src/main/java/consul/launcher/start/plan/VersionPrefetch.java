@@ -1,7 +1,7 @@
 package consul.launcher.start.plan;
 
-import consul.launcher.agent.command.ConsulVersion;
 import consul.launcher.agent.config.AgentArguments;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.host.container.ContainerCommand;

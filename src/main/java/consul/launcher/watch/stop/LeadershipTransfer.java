@@ -6,6 +6,7 @@ import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.version.ConsulTrait;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.duty.ApiFeature;
@@ -135,7 +136,7 @@ public final class LeadershipTransfer {
             return ApiFeature.withRemedy(failure);
         }
         if (failure.isRefusedWith(404) || failure.isRefusedWith(405)) {
-            return "that needs Consul 1.15 or newer";
+            return "that needs Consul " + ConsulTrait.LEADERSHIP_TRANSFER.firstReleases() + " or newer";
         }
         if (failure instanceof ApiAnswer.Ok) {
             return "Consul didn't succeed";

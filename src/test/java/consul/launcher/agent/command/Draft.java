@@ -4,12 +4,14 @@ import static consul.launcher.testkit.Unchecked.io;
 
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.Flag;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
+import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.start.advice.DefinitionCheck;
@@ -37,8 +39,8 @@ public final class Draft {
 
     /// @param line variables as NAME=VALUE, then `agent`, then arguments. Besides the launcher's variables: `here`,
     ///     the addresses of the network interfaces, the instance's without; `card`, those of network cards;
-    ///     `network`, the task's network mode; `minor` and `patch`, of Consul's version; `version=none` where
-    ///     Consul doesn't report it; and `data=none` where the data directory is empty
+    ///     `network`, the task's network mode; `version`, Consul's, or `none` where Consul doesn't report it;
+    ///     and `data=none` where the data directory is empty
     public static Draft of(String line) {
         Draft draft = new Draft();
         List<String> words = WordSplitter.split(line);
@@ -100,8 +102,7 @@ public final class Draft {
         List<String> here = List.of(variables.getOrDefault("here", "10.0.0.5").split(","));
         List<String> cards = List.of(variables.getOrDefault("card", "none").split(","));
         boolean hasNodeId = !variables.containsKey("data");
-        int minor = Integer.parseInt(variables.getOrDefault("minor", "21"));
-        var version = new ConsulVersion(1, minor, Integer.parseInt(variables.getOrDefault("patch", "0")));
+        var version = new CommandRunner.Result(0, "Consul v" + variables.getOrDefault("version", "2.1.1"));
         Host host = new Host(
                 here::contains,
                 cards::contains,
@@ -111,7 +112,7 @@ public final class Draft {
                 "host",
                 Path.of("/nowhere/consul/data"),
                 new Sourced<>(List.of(), Origin.metadata("no search")),
-                () -> variables.containsKey("version") ? Optional.empty() : Optional.of(version));
+                () -> ConsulVersion.ask(_ -> version));
         return new AgentCommandBuilder(definition, identity, host, diagnostics).build(directories);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LookupFlagsTest {
 
@@ -40,8 +41,8 @@ final class LookupFlagsTest {
 
     @Test
     void passesTheReconnectTimeoutOnlyWhereConsulStartsWithIt() {
-        assertEquals(List.of(RECONNECT), settings("CONSUL_RECONNECT_TIMEOUT=15m minor=9 agent"));
-        assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m minor=8 agent"));
+        assertEquals(List.of(RECONNECT), settings("CONSUL_RECONNECT_TIMEOUT=15m version=1.9.0 agent"));
+        assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m version=1.8.19 agent"));
         assertEquals(List.of(), settings("CONSUL_RECONNECT_TIMEOUT=15m agent -server"));
     }
 
@@ -76,17 +77,17 @@ final class LookupFlagsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10, 12, false",
-        "11, 10, false",
-        "11, 11, true",
-        "12, 5, false",
-        "12, 6, true",
-        "13, 2, false",
-        "13, 3, true",
-        "14, 0, true"
+        "1.10.12, false",
+        "1.11.10, false",
+        "1.11.11, true",
+        "1.12.5, false",
+        "1.12.6, true",
+        "1.13.2, false",
+        "1.13.3, true",
+        "1.14.0, true"
     })
-    void passesTheRpcClientTimeoutOnlyToAConsulThatHasIt(int minor, int patch, boolean hasIt) {
-        Draft draft = Draft.of("CONSUL_RPC_CLIENT_TIMEOUT=6.5s minor=" + minor + " patch=" + patch + " agent");
+    void passesTheRpcClientTimeoutOnlyToAConsulThatHasIt(String version, boolean hasIt) {
+        Draft draft = Draft.of("CONSUL_RPC_CLIENT_TIMEOUT=6.5s version=" + version + " agent");
 
         assertEquals(hasIt ? List.of(RPC_TIMEOUT) : List.of(), settings(draft));
         assertEquals(!hasIt, draft.notes().toString().contains("CONSUL_RPC_CLIENT_TIMEOUT not used"));
@@ -97,15 +98,34 @@ final class LookupFlagsTest {
         assertEquals(List.of(), settings("CONSUL_RPC_CLIENT_TIMEOUT=6.5s version=none agent"));
     }
 
-    @Test
-    void keepsTheIdleRpcStreamsOfACurrentServerOpenUnlessTheUserSetsTheTimeout() {
-        String server = "minor=23 agent -server";
+    @ParameterizedTest
+    @ValueSource(strings = {"2.0.4", "2.0.4+ent", "1.22.12+ent", "1.21.18+ent"})
+    void turnsTheHandshakeTimeoutOffOnAServerThatClosesIdleStreamsUnlessTheUserSetsIt(String version) {
+        String client = "version=" + version + " agent";
+        String server = client + " -server";
         String own = "{\"limits\": {\"rpc_handshake_timeout\": \"30s\"}}";
 
         assertEquals(List.of(IDLE_STREAMS), settings(server));
         assertEquals(List.of(), settings(Draft.of(server).set("CONSUL_LOCAL_CONFIG", own)));
-        assertEquals(List.of(), settings("minor=22 agent -server"));
-        assertEquals(List.of(), settings("minor=23 agent"));
+        assertEquals(List.of(), settings(client));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1.21.17+ent",
+                "1.21.19+ent",
+                "1.22.7",
+                "2.0.0",
+                "2.0.3",
+                "2.0.5",
+                "2.1.0",
+                "2.1.1",
+                "3.0.0-dev",
+                "none"
+            })
+    void leavesTheHandshakeTimeoutOnForEveryOtherServer(String version) {
+        assertEquals(List.of(), settings("version=" + version + " agent -server"));
     }
 
     @Test

@@ -1,7 +1,8 @@
-package consul.launcher.agent.command;
+package consul.launcher.agent.version;
 
 import consul.launcher.host.container.CommandRunner;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,13 +13,21 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The version of the Consul binary.
+/// The version of a Consul binary. A suffix such as `+ent` or `-rc1` doesn't count.
 public record ConsulVersion(int major, int minor, int patch) {
 
-    static final ConsulVersion CURRENT = new ConsulVersion(2, 0, 0);
+    /// The newest release with which [ConsulTrait] was compared.
+    public static final ConsulVersion NEWEST = new ConsulVersion(2, 1, 1);
 
     private static final List<String> COMMAND = List.of("consul", "version");
     private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})\\.?([0-9]{0,4})");
+
+    /// @param release three numbers, such as `2.1.1`
+    static ConsulVersion of(String release) {
+        String[] numbers = release.split("\\.", -1);
+        return new ConsulVersion(
+                Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
+    }
 
     /// Runs `consul version`. Empty if that fails; the start reports a Consul that can't be run.
     public static Optional<ConsulVersion> ask(CommandRunner runner) {
@@ -36,9 +45,9 @@ public record ConsulVersion(int major, int minor, int patch) {
         }
     }
 
-    /// As [#ask], but assumes a current Consul if the binary doesn't report its version.
-    public static ConsulVersion askOrCurrent(CommandRunner runner) {
-        return ask(runner).orElse(CURRENT);
+    /// As [#ask], but assumes the newest Consul if the binary doesn't report its version.
+    public static ConsulVersion askOrNewest(CommandRunner runner) {
+        return ask(runner).orElse(NEWEST);
     }
 
     /// A runner that remembers the answer of `consul version`, which takes a tenth of a second. A takeover plans its
@@ -74,12 +83,16 @@ public record ConsulVersion(int major, int minor, int patch) {
         }
     }
 
-    public boolean isBefore(int otherMajor, int otherMinor) {
-        return major < otherMajor || (major == otherMajor && minor < otherMinor);
+    public boolean has(ConsulTrait trait) {
+        return trait.isIn(this);
     }
 
-    /// Whether this is that patch release, or a later one of the same series.
-    boolean hasPatch(int otherMajor, int otherMinor, int otherPatch) {
-        return major == otherMajor && minor == otherMinor && patch >= otherPatch;
+    boolean isBefore(ConsulVersion other) {
+        return Arrays.compare(new int[] {major, minor, patch}, new int[] {other.major, other.minor, other.patch}) < 0;
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor + "." + patch;
     }
 }

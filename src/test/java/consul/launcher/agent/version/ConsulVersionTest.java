@@ -1,4 +1,4 @@
-package consul.launcher.agent.command;
+package consul.launcher.agent.version;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
