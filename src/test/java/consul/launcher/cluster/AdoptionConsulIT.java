@@ -106,10 +106,10 @@ final class AdoptionConsulIT {
         }
     }
 
-    /// Consul's own search can't reach the mock, so only the launcher finds the server.
     @Test
     void joinsAServerThatStartsLaterByTheTagInTheArguments() {
         try (LocalCluster cluster = cluster()) {
+            cluster.ec2().denySearchOfConsul();
             cluster.ec2().command("launch", "id=" + SERVER.id() + ",address=" + SERVER.address() + ",tag:Role=consul");
             LocalAgent client = cluster.start(CLIENT, ec2Api(cluster), BY_TAG);
             client.awaitLog("waiting for servers: found by tag, but can't join");
@@ -131,6 +131,7 @@ final class AdoptionConsulIT {
                 """.formatted(RealConsul.find().binary()));
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         try (LocalCluster cluster = cluster()) {
+            cluster.ec2().denySearchOfConsul();
             LocalAgent server = cluster.start(SERVER);
             LocalCluster.until("the server to be ready", server::isReady);
             Map<String, String> variables = ec2Api(cluster);

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The real names of EC2's API, which lead to the mock in a namespace. Consul's search by tag knows no others.
+/// The real names of EC2's API, which lead to the mock in a namespace. An old Consul's search knows no others.
 ///
 /// @param directory gets a hosts file, and the mock's key and certificate
 record Ec2Names(Path directory) {
     private static final String EC2 = "ec2.eu-central-1.amazonaws.com";
 
-    /// Consul asks this one since 1.22.
+    /// Some releases of Consul ask only this one.
     private static final String DUAL_STACK = "ec2.eu-central-1.api.aws";
 
     /// Writes the files, and returns the command by which the names are resolved.

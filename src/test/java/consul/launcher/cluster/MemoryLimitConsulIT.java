@@ -59,12 +59,13 @@ final class MemoryLimitConsulIT extends WithTaggedServers {
                 1, survivor.log().lines().filter(line -> line.contains(LIMIT)).count(), survivor::log);
     }
 
-    /// Consul 1.22 and later can't search by tag at the mock, and the stand-in claims that version. With an operator
+    /// Consul 1.22 can't search by tag at the mock, and the stand-in claims that version. With an operator
     /// beside it, the client would be joined after its start.
     @Test
     void passesTheServersAtTheStartWhereConsulCannotSearch() throws IOException {
         prepare(1, "");
         form(1);
+        cluster.ec2().denySearchOfConsul();
         Path consul = script(cluster.share("bin").resolve("consul"), """
                 [ "$1" != version ] || exec echo 'Consul v1.22.0'
                 exec '%s' "$@"

@@ -23,12 +23,16 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// A Consul that the launcher restarts gets what a new task would get. The agents join only by tag, and Consul's own
-/// search fails because of `AWS_ENDPOINT_URL_EC2`.
+/// search fails.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 final class RestartConsulIT extends WithSnapshots {
 
     private static final String DEFAULT_TOKEN = "CONSUL_ACL_DEFAULT_TOKEN";
+
+    /// Changes the names that the launcher writes for two tokens into those of Consul 1.8.
+    private static final String TO_OLD_TOKEN_NAMES =
+            "sed -i 's/initial_management/master/; s/agent_recovery/agent_master/' \"${2#-config-file=}\"";
 
     @Test
     void aHungClientComesBackWithItsServicesAndFindsTheServerThatRunsNow() throws IOException {
@@ -118,9 +122,10 @@ final class RestartConsulIT extends WithSnapshots {
         assertFalse(client.log().contains("restarting Consul"), client::log);
     }
 
-    /// Before Consul 1.22 the launcher sees no obstacle to Consul's search, which fails at the tests' proxy.
+    /// With most releases of Consul the launcher doesn't foresee that their search fails.
     private void prepareWithTls() throws IOException {
         prepare("");
+        cluster.ec2().denySearchOfConsul();
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
         variables.putAll(ClusterSecrets.certificates(cluster));
@@ -128,29 +133,29 @@ final class RestartConsulIT extends WithSnapshots {
 
     private void prepareWithTag() throws IOException {
         prepare("");
+        cluster.ec2().denySearchOfConsul();
         variables.remove("CONSUL_SNAPSHOT_URL");
         variables.put("CONSUL_LOCAL_CONFIG", "{\"performance\": {\"raft_multiplier\": 1}}");
         variables.putAll(ClusterSecrets.tokens());
         variables.put("CONSUL_ACL_POLICY", "deny");
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
-        if (cluster.consul().version().startsWith("Consul v1.8.")) {
-            poseAsCurrentConsul();
-        } else {
+        boolean isOldest = cluster.consul().isBefore(1, 9);
+        if (!isOldest) {
             variables.putAll(ClusterSecrets.certificates(cluster));
         }
+        poseAsConsulThatCannotSearch(isOldest ? TO_OLD_TOKEN_NAMES : "");
     }
 
-    /// The launcher searches only in the place of Consul 1.22 or newer. It then writes that version's names for two
-    /// tokens, which this script changes back.
-    private void poseAsCurrentConsul() throws IOException {
+    /// The launcher searches in the place of Consul 1.22, since `AWS_ENDPOINT_URL_EC2` is set.
+    private void poseAsConsulThatCannotSearch(String beforeStart) throws IOException {
         Path bin = cluster.share("bin");
-        Path script = Files.writeString(
-                bin.resolve("consul"), """
+        Path script = Files.writeString(bin.resolve("consul"), """
                 #!/bin/sh
                 [ "$1" != version ] || exec echo Consul v1.22.0
-                sed -i 's/initial_management/master/; s/agent_recovery/agent_master/' "${2#-config-file=}"
+                %s
                 exec '%s' "$@"
-                """.formatted(cluster.consul().binary()));
+                """.formatted(
+                        beforeStart, cluster.consul().binary()));
         assertTrue(script.toFile().setExecutable(true));
         variables.put("PATH", bin + ":" + System.getenv("PATH"));
     }

@@ -60,6 +60,8 @@ public final class Ec2Mock implements AutoCloseable {
     private final boolean loopbackOnly;
     private final List<HttpServer> servers = new ArrayList<>();
 
+    private volatile boolean deniesConsul;
+
     private Ec2Mock(Options options) throws IOException {
         // Headers and body are two writes; without this each answer waits for a delayed acknowledgement.
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -194,6 +196,11 @@ public final class Ec2Mock implements AutoCloseable {
         }
     }
 
+    /// Denies Consul's own search by tag from now on, so that only a launcher's search can find the servers.
+    public void denySearchOfConsul() {
+        deniesConsul = true;
+    }
+
     /// Whether the autoscaling group of an instance waits for it because of a lifecycle hook.
     public boolean groupWaitsFor(String instance) {
         return Optional.ofNullable(instances.get(instance))
@@ -287,6 +294,9 @@ public final class Ec2Mock implements AutoCloseable {
             throws IOException {
         return switch (called) {
             case EC2 -> {
+                if (deniesConsul && header(exchange, "User-Agent").startsWith("aws-sdk-go")) {
+                    yield QueryApi.error("UnauthorizedOperation", "Consul's own search is denied");
+                }
                 List<Instance> fleet;
                 synchronized (instances) {
                     fleet = List.copyOf(instances.values());

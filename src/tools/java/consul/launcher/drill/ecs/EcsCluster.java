@@ -34,14 +34,20 @@ final class EcsCluster implements AutoCloseable {
         form(stage.instances()::launchClient, /* hasResolvers= */ false);
     }
 
-    /// As above, with a resolver beside each client. The second client joins only by tag.
+    /// As above, with a resolver beside each client. The second client joins only by tag, if Consul's own search
+    /// reaches the mock or the launcher searches in its place. Otherwise each of its starts would take 25 s longer.
     void formForLoss() {
-        // The launcher trusts an older Consul's search at first, which would add up to 25 s to each start.
         form(
                 stage.cluster().consul().isBefore(1, 22)
                         ? stage.instances()::launchClient
                         : stage.instances()::launchSecureClientByTag,
                 /* hasResolvers= */ true);
+    }
+
+    /// As above, but the second client always joins only by tag, and only its launcher's search can work.
+    void formForLossWithoutConsulsSearch() {
+        stage.cluster().ec2().denySearchOfConsul();
+        form(stage.instances()::launchSecureClientByTag, /* hasResolvers= */ true);
     }
 
     private void form(Supplier<LocalAgent> launchSecondClient, boolean hasResolvers) {

@@ -146,7 +146,8 @@ public final class SecureDrill {
     private void playUnderEcs(Scenario scenario) {
         try (EcsCluster ecs = new EcsCluster(stage)) {
             switch (scenario) {
-                case ECS_OUTAGE, ECS_RESTORED -> ecs.formForLoss();
+                case ECS_OUTAGE -> ecs.formForLossWithoutConsulsSearch();
+                case ECS_RESTORED -> ecs.formForLoss();
                 default -> ecs.form();
             }
             switch (scenario) {

@@ -116,8 +116,7 @@ public final class DrillInstances {
         return start(launchClientInstance());
     }
 
-    /// As above, for a client with TLS that is given no server's address. Consul's own search by tag can't reach the
-    /// EC2 mock, so the client depends on its launcher's search.
+    /// As above, for a client with TLS that is given no server's address.
     public LocalAgent launchSecureClientByTag() {
         LocalAgent.Spec spec = launchClientInstance();
         starter.joinByTagOnly(spec);
