@@ -14,8 +14,9 @@ groups:
         for: 15m
         annotations:
           runbook: no-tolerance
+      # A server without a certificate shows 0. An expired certificate gives a negative number.
       - alert: ConsulCertificate
-        expr: min(consul_agent_tls_cert_expiry{job="consul-servers"}) < 30 * 24 * 3600
+        expr: min(consul_agent_tls_cert_expiry{job="consul-servers"} != 0) < 30 * 24 * 3600
         for: 3m
         annotations:
           runbook: certificate

@@ -42,6 +42,21 @@ tests:
       - eval_time: 19m
         alertname: ConsulNoTolerance
         exp_alerts: []
+  # A follower's tolerance is 0 until its autopilot has reported one.
+  - interval: 1m
+    input_series:
+      - series: consul_server_isLeader{job="consul-servers",instance="a"}
+        values: 1+0x20
+      - series: consul_server_isLeader{job="consul-servers",instance="b"}
+        values: 0+0x20
+      - series: consul_autopilot_failure_tolerance{job="consul-servers",instance="a"}
+        values: 1+0x20
+      - series: consul_autopilot_failure_tolerance{job="consul-servers",instance="b"}
+        values: 0+0x20
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: ConsulNoTolerance
+        exp_alerts: []
   # One server has 10 days left, and is renewed.
   - interval: 1m
     input_series:
@@ -56,6 +71,30 @@ tests:
       - eval_time: 5m
         alertname: ConsulCertificate
         exp_alerts: []
+  # A server without a certificate shows 0, and one that can't read its certificate NaN.
+  - interval: 1m
+    input_series:
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="a"}
+        values: 0+0x5
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="b"}
+        values: NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConsulCertificate
+        exp_alerts: []
+  # Neither hides another server's expired certificate.
+  - interval: 1m
+    input_series:
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="a"}
+        values: 0+0x5
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="b"}
+        values: NaN NaN NaN NaN NaN NaN
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="c"}
+        values: -3600+0x5
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: ConsulCertificate
+        exp_alerts: [{exp_annotations: {runbook: certificate}}]
   # No server is scraped for a while.
   - interval: 1m
     input_series:
