@@ -186,7 +186,8 @@ final class FirstStartConsulIT {
         server(11, Map.of());
         String api = subnet.address(11) + ":8500";
 
-        String said = awaitDoctor(client(21, Map.of("CONSUL_RETRY_JOIN", api)), "Failed to join " + subnet.address(11));
+        // Consul 2.0.2 changed the case of the first word, "failed".
+        String said = awaitDoctor(client(21, Map.of("CONSUL_RETRY_JOIN", api)), " to join " + subnet.address(11));
 
         assertTrue(said.contains("8301 by default, and not 8500"), said);
     }

@@ -149,7 +149,8 @@ final class GuideConsulIT {
         LocalAgent.Spec spec = LocalAgent.Spec.client("i-0dd00000000000013", SUBNET.address(13));
         LocalAgent stranger = cluster.start(spec, variables(spec, GOSSIP_KEY.replace('G', 'H')));
 
-        server.awaitLog("No installed keys could decrypt the message");
+        // Consul 2.0.2 changed the case of the first word, "no".
+        server.awaitLog("installed keys could decrypt the message");
 
         assertEquals(Optional.empty(), server.statusOf(spec.id()), stranger::logTail);
         stranger.kill();
