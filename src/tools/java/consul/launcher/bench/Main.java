@@ -48,9 +48,9 @@ public final class Main {
         if (parts.isEmpty() || !PARTS.containsAll(parts)) {
             System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS]");
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
-            System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of an hour");
+            System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of 90 minutes");
             System.err.println(
-                    "  limits   containers with the examples' memory limits, and with small ones; 25 minutes");
+                    "  limits   containers with the examples' memory limits, and with small ones; 90 minutes");
             System.err.println("  scale    500 and 5,000 members and instances; a minute");
             System.err.println("  image    what the image weighs; two minutes");
             System.err.println("  join     until a new cluster takes its first write; ten minutes");
@@ -83,7 +83,13 @@ public final class Main {
     }
 
     private static String limits(SmallLimits small) {
-        return String.join("\n", Limits.measure(IMAGE), small.measure(), new SlowDisk(small).measure());
+        SmallInstances instances = SmallInstances.create(small);
+        return String.join(
+                "\n",
+                Limits.measure(IMAGE),
+                small.measure(),
+                new SlowDisk(instances).measure(),
+                new SmallServers(instances).measure());
     }
 
     /// A section as it stands on the page. Where a list of goals becomes empty, one blank line is left.

@@ -158,7 +158,7 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
             SERVERS.forEach(address -> launch(ec2, address, "consul"));
             launch(ec2, CLIENT, "client");
             List<String> asServer = new ArrayList<>(List.of("-server", "-bootstrap-expect=3", joinTag("consul")));
-            // Consul's own search can't reach the mock.
+            // An old Consul's own search can't reach the mock.
             SERVERS.forEach(address -> asServer.add("-retry-join=" + address));
             List<Container> servers = SERVERS.stream()
                     .map(address -> start(containers, ec2, run, address, asServer))
@@ -291,10 +291,15 @@ record SmallLimits(String image, RealConsul consul, Path root, Path directory) {
     }
 
     /// The agent's answer; an empty string if the request fails.
-    static String get(String address, String path) {
+    private static String get(String address, String path) {
+        return get(address, path, "");
+    }
+
+    static String get(String address, String path, String token) {
         try {
             var connection = (HttpURLConnection)
                     URI.create("http://" + address + ":8500" + path).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty("X-Consul-Token", token);
             connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
             try (InputStream body = connection.getInputStream()) {
                 return new String(body.readAllBytes(), StandardCharsets.UTF_8);

@@ -20,8 +20,13 @@ public final class ClusterSecrets {
 
     /// The variables of a server.
     public static Map<String, String> all(LocalCluster cluster) {
+        return all(certificates(cluster));
+    }
+
+    /// As above, with these variables of TLS.
+    public static Map<String, String> all(Map<String, String> certificates) {
         Map<String, String> variables = new TreeMap<>(tokens());
-        variables.putAll(certificates(cluster));
+        variables.putAll(certificates);
         variables.put("CONSUL_ACL_POLICY", "deny");
         variables.put("CONSUL_ENCRYPT", hexDigits());
         return variables;
@@ -46,10 +51,13 @@ public final class ClusterSecrets {
     /// @param days for how long the servers' certificate is valid
     /// @param options more for `consul tls cert create`
     public static Map<String, String> certificates(LocalCluster cluster, int days, String... options) {
-        Path directory = cluster.share("tls-" + UUID.randomUUID());
-        cluster.consul().command("tls", "ca", "create").in(directory).run().exits(0);
-        cluster.consul()
-                .command("tls", "cert", "create", "-server", "-days=" + days, options)
+        return certificates(cluster.consul(), cluster.share("tls-" + UUID.randomUUID()), days, options);
+    }
+
+    /// As above, with the files in an empty directory.
+    public static Map<String, String> certificates(RealConsul consul, Path directory, int days, String... options) {
+        consul.command("tls", "ca", "create").in(directory).run().exits(0);
+        consul.command("tls", "cert", "create", "-server", "-days=" + days, options)
                 .in(directory)
                 .run()
                 .exits(0);
