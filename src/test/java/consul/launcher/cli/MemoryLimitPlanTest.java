@@ -123,7 +123,25 @@ final class MemoryLimitPlanTest {
 
         assertTrue(plan.defersBootstrap());
         assertEquals(unlimited.protections(), plan.protections());
-        assertWarns(plan, "limit is 128 MiB", "runs for " + variables.split("=", 2)[0], "192 MiB");
+        assertWarns(
+                plan,
+                "limit is 128 MiB",
+                "runs for " + variables.split("=", 2)[0],
+                variables.contains("ACL") ? "224 MiB" : "192 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-hcl=acl{enabled=true}", "-hcl=tls{defaults{cert_file=\"/server.pem\"}}"})
+    void warnsAServerWithAclsOrTlsOfALimitThatSuitsOthersAndKeepsItsRecovery(String flag) throws IOException {
+        LaunchPlan unlimited = plan(SERVER + " " + flag);
+        limitTo(223);
+        LaunchPlan tooSmall = plan(SERVER + " " + flag);
+        limitTo(224);
+        LaunchPlan enough = plan(SERVER + " " + flag);
+
+        assertWarns(tooSmall, "limit is 223 MiB", "ACLs or TLS", "224 MiB");
+        assertEquals(unlimited.protections(), tooSmall.protections());
+        assertEquals(unlimited.warnings(), enough.warnings());
     }
 
     @ParameterizedTest
@@ -263,7 +281,7 @@ final class MemoryLimitPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"128, TIGHT", "135, TIGHT", "136, SMALL", "192, ENOUGH"})
+    @CsvSource({"128, TIGHT", "135, TIGHT", "136, SMALL", "192, MODEST", "255, MODEST", "256, ENOUGH"})
     void expectsASearchToStallAClientOnlyUnderTheSmallestLimits(int mebibytes, LaunchPlan.Memory memory)
             throws IOException {
         limitTo(mebibytes);

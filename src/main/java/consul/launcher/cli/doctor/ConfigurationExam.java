@@ -31,11 +31,11 @@ final class ConfigurationExam {
     private static final String STDIN = "/dev/stdin";
     private static final int MOST_PARTS = 10;
 
-    /// The heap of `consul validate` (16 MiB in 1.23), and the code of Consul and the JVMs, which must stay in the
+    /// The heap of `consul validate` (about 16 MiB), and the code of Consul and the JVMs, which must stay in the
     /// page cache for the agent to answer in time.
     private static final long ROOM_MIB = 112;
 
-    /// Consul 1.23 takes about 125 MiB more for 1 MB of service definitions.
+    /// Consul takes up to 125 MiB more for 1 MB of service definitions.
     private static final long HEAP_PER_BYTE = 128;
 
     /// For a task's limit, whose use can't be seen: a small server, the launcher, the operator and `doctor`.

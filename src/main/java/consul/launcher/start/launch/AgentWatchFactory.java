@@ -164,7 +164,7 @@ final class AgentWatchFactory {
 
     private OperatorRoom room(DutyProfile profile, ConsulClient client) {
         return switch (plan.membership().memory()) {
-            case ENOUGH -> OperatorRoom.ENOUGH;
+            case ENOUGH, MODEST -> OperatorRoom.ENOUGH;
             case SMALL -> OperatorRoom.small(ThrashingGuard.of(context.proc(), client));
             case TIGHT -> OperatorRoom.tight(profile.duties(), ThrashingGuard.of(context.proc(), client));
         };
@@ -239,7 +239,8 @@ final class AgentWatchFactory {
                 identity.region().map(Sourced::value).orElse(""),
                 expectedNode().given().orElse(""),
                 clock.origin());
-        return OperatorCommand.of(Session.available(settings.environment()), assignment, plan.hasRoomForOperator());
+        boolean hasRoom = plan.membership().memory() == LaunchPlan.Memory.ENOUGH;
+        return OperatorCommand.of(Session.available(settings.environment()), assignment, hasRoom);
     }
 
     private Optional<StatusLine> statusLine(ConsulClient client, LauncherFiles files, ProtectionTracker protections) {

@@ -104,7 +104,8 @@ final class AgentPlanner {
         MemoryPlanner.Room room = new MemoryPlanner(agent, cluster, discovery, diagnostics).plan(context.proc());
 
         // The command line.
-        var autoJoin = new CloudAutoJoin(cluster, identity, context.runner(), room.operatorMayStay());
+        var autoJoin = new CloudAutoJoin(
+                cluster, identity, context.runner(), room.memory().letsOperatorStay());
         PassedServers servers =
                 knownServers.orElseGet(() -> autoJoin.serversToPass(discovery, diagnostics::warn, context.log()));
         servers.explain(diagnostics);

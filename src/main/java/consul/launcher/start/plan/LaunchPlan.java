@@ -138,14 +138,20 @@ public record LaunchPlan(
     public enum Memory {
         /// An operator may stay.
         ENOUGH,
+        /// An operator may stay, but must be small.
+        MODEST,
         /// An operator must be small, and end after each search.
         SMALL,
         /// Even a small operator may stall Consul.
-        TIGHT
+        TIGHT;
+
+        boolean letsOperatorStay() {
+            return this == ENOUGH || this == MODEST;
+        }
     }
 
     public boolean hasRoomForOperator() {
-        return membership.memory() == Memory.ENOUGH;
+        return membership.memory().letsOperatorStay();
     }
 
     /// Whether an operator may at least run beside Consul for one search.

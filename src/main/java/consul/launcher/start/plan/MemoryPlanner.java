@@ -3,6 +3,7 @@ package consul.launcher.start.plan;
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.command.Diagnostics;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.config.ApiExposure;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.settings.ContainerSettings;
@@ -31,7 +32,13 @@ import java.util.TreeSet;
 /// @param settings including the tag that the agent's own configuration implies
 record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discovery, Diagnostics diagnostics) {
 
-    /// The least limit for Consul, the launcher and the operator, by `bin/bench limits`.
+    /// The least limit for an operator of the usual size, by `bin/bench limits`, as all these limits.
+    private static final int ENOUGH_MIB = 256;
+
+    /// The least limit at which a server with ACLs or TLS answers quickly beside a small operator.
+    private static final int SECURE_SERVER_MIB = 224;
+
+    /// The least limit for any other agent, the launcher and a small operator. From here on the operator always runs.
     private static final int WITH_OPERATOR_MIB = 192;
 
     /// The least limit at which a client answers in time during a search, with a disk as slow as a gp3 volume.
@@ -46,10 +53,7 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
     /// @param obstacle why no operator may run beside Consul at all
     record Room(Memory memory, Optional<String> obstacle) {
         static final Room ENOUGH = new Room(Memory.ENOUGH, Optional.empty());
-
-        boolean operatorMayStay() {
-            return memory == Memory.ENOUGH;
-        }
+        static final Room MODEST = new Room(Memory.MODEST, Optional.empty());
     }
 
     Room plan(Path proc) {
@@ -57,7 +61,7 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
             return Room.ENOUGH;
         }
         return readLimit(proc)
-                .filter(limit -> limit.mebibytes() < WITH_OPERATOR_MIB)
+                .filter(limit -> limit.mebibytes() < ENOUGH_MIB)
                 .map(this::decide)
                 .orElse(Room.ENOUGH);
     }
@@ -77,14 +81,25 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
             }
             return Room.ENOUGH;
         }
-        String raise = "raise it to " + WITH_OPERATOR_MIB + " MiB";
+        int advised = isSecureServer() ? SECURE_SERVER_MIB : WITH_OPERATOR_MIB;
+        String raise = "raise it to " + advised + " MiB";
+        if (limit.mebibytes() < WITH_OPERATOR_MIB) {
+            return decideWithoutRoom(limit, duties, raise);
+        }
+        if (limit.mebibytes() < advised) {
+            warn(limit, "so a server with ACLs or TLS may answer slowly while the operator runs: " + raise);
+        }
+        return Room.MODEST;
+    }
+
+    private Room decideWithoutRoom(Limit limit, Set<Duty> duties, String raise) {
         Set<String> asking = variablesAskingFor(duties);
         if (!asking.isEmpty()) {
             warn(
                     limit,
                     "too little for the operator, which still runs for " + String.join(", ", asking)
                             + ". Consul may then take seconds for an answer: " + raise);
-            return Room.ENOUGH;
+            return Room.MODEST;
         }
         if (!agent.isServer() && limit.mebibytes() >= WITH_SEARCH_MIB) {
             warn(limit, "so lost servers are searched for only about once a minute: " + raise);
@@ -96,6 +111,10 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
         String obstacle =
                 "the memory limit is " + limit.mebibytes() + " MiB, and the operator needs " + needed + " MiB";
         return new Room(Memory.TIGHT, Optional.of(obstacle));
+    }
+
+    private boolean isSecureServer() {
+        return agent.isServer() && (new ApiExposure(agent.explicit()).hasAcls() || agent.sets("cert_file"));
     }
 
     /// The variables that are set and ask for one of these duties. A tag isn't among them, since it may be set only for
