@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import consul.launcher.agent.version.ConsulTrait;
+import consul.launcher.agent.version.ConsulVersion;
 import consul.launcher.contract.Needs;
+import consul.launcher.host.container.CommandRunner;
 import consul.launcher.mockec2.Api;
 import consul.launcher.mockec2.Options;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.RealConsul;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +66,7 @@ final class OwnNetworkConsulIT {
         assertNotEquals("asked 0", lines.getLast());
     }
 
-    /// A client with TLS has no API until Consul's search has ended. Consul before 1.22 doesn't ask that endpoint.
+    /// A client with TLS has no API until Consul's search has ended. Only some releases ask that endpoint.
     @Test
     void startsAndTakesOverAClientWithoutATimeoutWherePacketsToTheDualStackEndpointAreDropped() throws IOException {
         String blackHole =
@@ -72,6 +76,12 @@ final class OwnNetworkConsulIT {
 
         String log = Files.readString(directory.resolve(CLIENT.id() + ".log"));
         assertFalse(log.lines().anyMatch(line -> line.contains("discover-aws") && line.contains("timeout")), log);
+        assertEquals(searchesOnlyByDualStack(), log.contains("api.aws"), log);
+    }
+
+    private static boolean searchesOnlyByDualStack() {
+        var version = new CommandRunner.Result(0, RealConsul.find().version());
+        return ConsulVersion.askOrNewest(_ -> version).has(ConsulTrait.SEARCH_ONLY_BY_DUAL_STACK);
     }
 
     @Test

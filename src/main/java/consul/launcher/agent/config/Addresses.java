@@ -124,8 +124,7 @@ public final class Addresses {
         return address.isPresent() && own.contains(address.get());
     }
 
-    /// Puts an IPv6 address in brackets, which Consul 2.0 requires and earlier versions accept. Any other entry is
-    /// returned unchanged.
+    /// Puts an IPv6 address in brackets, as Consul's manual asks. Any other entry is returned unchanged.
     public static String bracketed(String entry) {
         boolean bare = !entry.startsWith("[")
                 && IpAddress.parse(entry).filter(Inet6Address.class::isInstance).isPresent();

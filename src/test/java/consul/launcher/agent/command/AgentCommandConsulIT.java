@@ -45,7 +45,7 @@ class AgentCommandConsulIT {
                 self.at("/DebugConfig/RetryJoinLAN").toString());
     }
 
-    /// With an IPv6 address as Consul 2.0 wants it.
+    /// With an IPv6 address in brackets.
     @Test
     void startsAServerThatOnlyJoins() throws IOException {
         String address = SUBNET.address(4);

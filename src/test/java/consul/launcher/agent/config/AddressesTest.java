@@ -70,7 +70,6 @@ class AddressesTest {
         assertEquals(false, Addresses.isReachable(bind));
     }
 
-    /// E: Consul 2.0 refuses IPv6 addresses without brackets.
     @ParameterizedTest
     @CsvSource({
         "fd00::1, [fd00::1]",
