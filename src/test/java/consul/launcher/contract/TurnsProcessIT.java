@@ -142,7 +142,7 @@ final class TurnsProcessIT {
 
     private Command command(String words) {
         String mount = "mount --bind \"$0\" /sys/fs/cgroup && exec \"$@\"";
-        Path starter = Command.LAUNCHER.resolve("consul-launcher");
+        Path starter = Scenario.starter();
         return Command.of("unshare", "--mount", "sh", "-c", mount, home.resolve("cgroup"), starter, words.split(" "))
                 .without("CONSUL_")
                 .with("CONSUL_LAUNCHER_HOME", home)
