@@ -92,7 +92,7 @@ final class StartCountsProcessIT {
     void startsNoThreadForConsulsVersionInExecMode() throws IOException {
         List<String> all = setUp(start("exec", Map.of()));
 
-        assertTrue(all.contains("consul/launcher/agent/command/ConsulVersion"), all::toString);
+        assertTrue(all.contains("consul/launcher/agent/version/ConsulVersion"), all::toString);
         assertFalse(all.contains("consul/launcher/start/plan/VersionPrefetch"));
     }
 

@@ -29,7 +29,7 @@ final class ReferenceProcessIT {
     @NeedsRoot
     @Test
     void planPrintsWhatThePageShows(@TempDir Path bin) throws IOException {
-        Path consul = Files.writeString(bin.resolve("consul"), "#!/bin/sh\necho Consul v2.0.4\n");
+        Path consul = Files.writeString(bin.resolve("consul"), "#!/bin/sh\necho Consul v2.1.1\n");
         Files.setPosixFilePermissions(consul, PosixFilePermissions.fromString("rwxr-xr-x"));
         List<String> page = Files.readAllLines(REFERENCE);
         int from = page.indexOf("$ consul-launcher plan agent -server");

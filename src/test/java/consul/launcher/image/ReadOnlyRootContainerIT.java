@@ -21,8 +21,8 @@ final class ReadOnlyRootContainerIT {
 
     private static final String AGENT = "server";
 
-    /// Stands for the bucket.
-    private static final String STORE = "/dev/shm";
+    /// Has the secrets, and stands for the bucket.
+    private static final String MEMORY = "/dev/shm";
 
     private final AppliedModule module = AppliedModule.get();
 
@@ -41,12 +41,10 @@ final class ReadOnlyRootContainerIT {
             assertTrue(mounts.contains(" /tmp tmpfs "), mounts);
             String lineOfKey =
                     module.variable(AGENT, "CONSUL_TLS_KEY").lines().toList().get(1);
-            String files = server.tell("grep", "-rlF", lineOfKey, "/consul");
+            String files = server.tell("grep", "-rlF", lineOfKey, "/consul", MEMORY);
             assertEquals(
                     List.of(),
-                    files.lines()
-                            .filter(file -> !file.startsWith("/consul/config/"))
-                            .toList());
+                    files.lines().filter(file -> !file.startsWith(MEMORY + "/")).toList());
         }
     }
 
@@ -56,7 +54,7 @@ final class ReadOnlyRootContainerIT {
         variables.put("BOOTSTRAP_EXPECT", "1");
         variables.put("CONSUL_METADATA", "none");
         variables.put("CONSUL_BIND", "-bind=127.0.0.1");
-        variables.put("CONSUL_SNAPSHOT_URL", "file://" + STORE);
+        variables.put("CONSUL_SNAPSHOT_URL", "file://" + MEMORY);
         return variables.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .toArray(String[]::new);
