@@ -27,6 +27,9 @@ public final class RaftLogTracker {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(6);
 
+    /// How long a new leader's log is waited for. A leader that stays slow must not keep this server from being ready.
+    private static final Duration LONGEST_WAIT_FOR_LEADER = Duration.ofSeconds(15);
+
     private final Agents agents;
     private final LauncherFiles files;
     private final InstantSource clock;
@@ -37,6 +40,10 @@ public final class RaftLogTracker {
 
     private RaftLogCompleteness completeness;
     private boolean hasDiverged;
+    /// The leader that was last asked for its log.
+    private String askedLeader = "";
+    /// Until then this server counts as behind, since that leader is slow and may be another cluster's.
+    private Instant leaderAwaitedUntil = Instant.MIN;
     private String ownAddress = "";
     private List<RaftServer> configuration = List.of();
     private Instant nextSave = Instant.MIN;
@@ -74,7 +81,8 @@ public final class RaftLogTracker {
     }
 
     public boolean isBehind() {
-        return completeness.isBehind(clock.instant());
+        Instant now = clock.instant();
+        return now.isBefore(leaderAwaitedUntil) || completeness.isBehind(now);
     }
 
     /// Whether the server has followed the leader of another cluster with this log.
@@ -119,6 +127,7 @@ public final class RaftLogTracker {
         RaftStats ownLog = self.raft();
         configuration = ownLog.configuration();
         if (ownAddress.equals(leader)) {
+            leaderAwaitedUntil = Instant.MIN;
             leadersLog = Optional.of(ownLog).filter(RaftStats::isLeader);
         }
         if (ownLog.lastContact().isEmpty()) {
@@ -137,7 +146,14 @@ public final class RaftLogTracker {
     /// Empty if the leader can't be asked, or is no longer the leader.
     private Optional<RaftStats> logOf(String leader) {
         String host = Member.host(leader);
-        if (agents.ask(Set.of(host), LEADER_TIMEOUT).get(host) instanceof ApiAnswer.Ok(AgentReport report)) {
+        ApiAnswer<AgentReport> answer = agents.ask(Set.of(host), LEADER_TIMEOUT).get(host);
+        if (answer == null || !answer.isLate()) {
+            leaderAwaitedUntil = Instant.MIN;
+        } else if (!leader.equals(askedLeader)) {
+            leaderAwaitedUntil = clock.instant().plus(LONGEST_WAIT_FOR_LEADER);
+        }
+        askedLeader = leader;
+        if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
             return Optional.of(report.raft()).filter(RaftStats::isLeader);
         }
         return Optional.empty();

@@ -87,6 +87,9 @@ public class Outage implements InProcessLauncher.World, Agents {
     public final Map<String, AgentReport> reports = new TreeMap<>();
 
     public final Map<String, String> refusals = new HashMap<>();
+    /// The servers that take a request, and don't answer in time.
+    final List<String> late = new ArrayList<>();
+
     public List<Member> members = new ArrayList<>();
     Runnable onAskedForLeader = () -> {};
     int askedSelf;
@@ -377,7 +380,9 @@ public class Outage implements InProcessLauncher.World, Agents {
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>();
         for (String letter : List.of("b", "c", "d")) {
             for (String host : hostsOf(letter)) {
-                if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
+                if (addresses.contains(host) && late.contains(letter)) {
+                    answers.put(host, new ApiAnswer.Unreachable<>("no answer in time", /* sent= */ true));
+                } else if (addresses.contains(host) && !(answer(letter) instanceof ApiAnswer.Unreachable<?>)) {
                     answers.put(host, answer(letter).map(Outage::withState));
                 }
             }

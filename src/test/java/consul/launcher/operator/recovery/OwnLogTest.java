@@ -71,6 +71,32 @@ final class OwnLogTest {
             watchLog();
         }
         assertEquals(Optional.empty(), complete());
+        assertEquals(Optional.empty(), tracker.raftLogFault());
+    }
+
+    @Test
+    void waitsAWhileForTheLogOfANewLeaderThatIsSlow() {
+        it.late.add("b");
+
+        watchLog();
+        assertEquals(Optional.of(AgentCondition.LOG_BEHIND), tracker.raftLogFault(), "it may be another cluster's");
+
+        it.pass(Duration.ofSeconds(15));
+        watchLog();
+        assertEquals(Optional.empty(), tracker.raftLogFault());
+    }
+
+    @Test
+    void waitsForASlowLeaderOnlyUntilItHasGivenItsLogOnce() {
+        it.late.add("b");
+        watchLog();
+        it.late.clear();
+        watchLog();
+        assertEquals(Optional.empty(), tracker.raftLogFault());
+
+        it.late.add("b");
+        watchLog();
+        assertEquals(Optional.empty(), tracker.raftLogFault());
     }
 
     @Test
