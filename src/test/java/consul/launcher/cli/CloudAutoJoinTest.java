@@ -1,6 +1,7 @@
 package consul.launcher.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.agent.command.ConfiguredAgent;
@@ -25,6 +26,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CloudAutoJoinTest {
 
@@ -65,14 +67,22 @@ final class CloudAutoJoinTest {
         assertEquals(PassedServers.NONE, search.serversToPass(AT_OWN_PACE, _ -> {}, new RecordedLog().log()));
     }
 
-    @Test
-    void namesACustomEndpointThatACurrentConsulRefusesBesideTheDualStackSetting() {
-        var variables = Map.of("AWS_ENDPOINT_URL_EC2", "http://127.0.0.1:1", "AWS_USE_DUALSTACK_ENDPOINT", "true");
+    @ParameterizedTest
+    @ValueSource(strings = {"AWS_USE_DUALSTACK_ENDPOINT", "AWS_USE_FIPS_ENDPOINT"})
+    void namesACustomEndpointThatACurrentConsulRefusesBesideAVariantOfAws(String variant) {
+        var variables = Map.of("AWS_ENDPOINT_URL_EC2", "http://127.0.0.1:1", variant, "true");
 
         Optional<SearchObstacle> found = search("2.1.1", variables, new Egress(() -> false, _ -> Reach.CONNECTED))
                 .obstacle(Discovery.NONE);
 
         assertEquals(Optional.of(true), found.map(SearchObstacle::failsAtOnce));
+    }
+
+    @Test
+    void searchesWithoutIpv4InThePlaceOfAConsulThatReportsNoVersion() {
+        var egress = new Egress(() -> true, reachingDualStackAnd(Reach.UNREACHABLE));
+
+        assertTrue(search("none", "OTHER", egress).obstacle(AT_OWN_PACE).isPresent());
     }
 
     /// With its own `-retry-interval` the agent isn't joined through its API, so it must not wait for the search.

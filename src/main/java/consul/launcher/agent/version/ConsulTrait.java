@@ -45,16 +45,17 @@ public enum ConsulTrait {
     WAL_BY_DEFAULT(Releases.since("1.20.0")),
 
     /// Cloud auto-join always asks EC2's dual-stack endpoint, and fails at once if a variable names another one. That
-    /// is go-discover 1.1.0 (go.mod). The branch of 1.19 got it in July 2025, and 1.21.19 has replaced it.
+    /// is go-discover 1.1.0 (go.mod). The branch of 1.19 got it in July 2025.
     SEARCH_ONLY_BY_DUAL_STACK(
             Releases.between("1.19.10", "1.19.13"),
-            Releases.between("1.21.5", "1.21.18"),
-            Releases.between("1.22.0", "1.22.12"),
+            Releases.between("1.21.5", "1.21.15"),
+            Releases.between("1.22.0", "1.22.9"),
             Releases.between("2.0.0", "2.0.1")),
 
     /// Cloud auto-join asks EC2's usual endpoint again, unless `AWS_ENDPOINT_URL_EC2` or `AWS_USE_DUALSTACK_ENDPOINT`
-    /// names another one. That is go-discover 1.2.0 and later (go.mod).
-    SEARCH_BY_ENDPOINT_VARIABLES(Releases.restOfSeries("1.21.19"), Releases.since("2.0.2")),
+    /// names another one. That is go-discover 1.2.0 and later (go.mod, consul#23635).
+    SEARCH_BY_ENDPOINT_VARIABLES(
+            Releases.restOfSeries("1.21.16"), Releases.restOfSeries("1.22.10"), Releases.since("2.0.2")),
 
     /// A server closes an RPC stream that is idle for `limits.rpc_handshake_timeout`, and the next write on that stream
     /// fails (agent/consul/rpc.go, consul#23923). 2.1.0 and the branch of 2.0 have mended that.

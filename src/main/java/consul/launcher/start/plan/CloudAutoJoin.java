@@ -112,14 +112,15 @@ public record CloudAutoJoin(
 
     /// What is in the way of Consul's search, or what that search needs. The result has no addresses yet.
     private PassedServers examine(Discovery discovery) {
-        ConsulVersion version = ConsulVersion.askOrNewest(runner);
-        if (version.has(ConsulTrait.SEARCH_ONLY_BY_DUAL_STACK)) {
+        Optional<ConsulVersion> version = ConsulVersion.ask(runner);
+        if (version.isPresent() && version.get().has(ConsulTrait.SEARCH_ONLY_BY_DUAL_STACK)) {
             return PassedServers.beforeSearch(obstacleAtDualStackEndpoint(discovery));
         }
-        if (!version.has(ConsulTrait.SEARCH_BY_ENDPOINT_VARIABLES)) {
+        // Addresses help a Consul of any version, and a variable only some.
+        if (version.isEmpty() || !version.get().has(ConsulTrait.SEARCH_BY_ENDPOINT_VARIABLES)) {
             return PassedServers.beforeSearch(obstacleAtIpv4Endpoint());
         }
-        if (settings.ec2Api().dualStack().orElse(false)) {
+        if (settings.ec2Api().dualStack().orElse(false) || settings.ec2Api().fips()) {
             return PassedServers.beforeSearch(refusalOfCustomEndpoint());
         }
         if (mayHaveChosenEndpoint(discovery)) {
@@ -133,7 +134,7 @@ public record CloudAutoJoin(
 
     private boolean mayHaveChosenEndpoint(Discovery discovery) {
         Ec2ApiSettings api = settings.ec2Api();
-        boolean byVariable = api.endpoint().isPresent() || api.dualStack().isPresent() || api.fips();
+        boolean byVariable = api.endpoint().isPresent() || api.dualStack().isPresent();
         return byVariable || discovery.mayHaveOwnEndpoint() || hasAwsConfigFile();
     }
 
@@ -197,7 +198,7 @@ public record CloudAutoJoin(
         return Optional.of(new SearchObstacle(text, /* failsAtOnce= */ true, environment));
     }
 
-    /// For a search by the dual-stack endpoint: AWS's SDK refuses that if a variable names an endpoint.
+    /// For a search by the dual-stack or the FIPS endpoint: AWS's SDK refuses that if a variable names an endpoint.
     private Optional<SearchObstacle> refusalOfCustomEndpoint() {
         return settings.ec2Api()
                 .endpoint()

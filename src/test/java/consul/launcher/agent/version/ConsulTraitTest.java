@@ -28,9 +28,10 @@ final class ConsulTraitTest {
         "1.8.7,   false, false",
         "1.21.4,  false, false",
         "1.21.5,  true,  false",
-        "1.21.18, true,  false",
-        "1.21.19, false, true",
-        "1.22.7,  true,  false",
+        "1.21.15, true,  false",
+        "1.21.16, false, true",
+        "1.22.9,  true,  false",
+        "1.22.10, false, true",
         "2.0.1,   true,  false",
         "2.0.2,   false, true",
         "10.0.0,  false, true"
