@@ -27,7 +27,7 @@ public final class RaftLogTracker {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(6);
 
-    /// How long a new leader's log is waited for. A leader that stays slow must not keep this server from being ready.
+    /// How long an unknown leader's log is waited for. One that stays slow must not keep this server from being ready.
     private static final Duration LONGEST_WAIT_FOR_LEADER = Duration.ofSeconds(15);
 
     private final Agents agents;
@@ -149,7 +149,7 @@ public final class RaftLogTracker {
         ApiAnswer<AgentReport> answer = agents.ask(Set.of(host), LEADER_TIMEOUT).get(host);
         if (answer == null || !answer.isLate()) {
             leaderAwaitedUntil = Instant.MIN;
-        } else if (!leader.equals(askedLeader)) {
+        } else if (!leader.equals(askedLeader) && !isInConfiguration(leader)) {
             leaderAwaitedUntil = clock.instant().plus(LONGEST_WAIT_FOR_LEADER);
         }
         askedLeader = leader;
@@ -157,6 +157,10 @@ public final class RaftLogTracker {
             return Optional.of(report.raft()).filter(RaftStats::isLeader);
         }
         return Optional.empty();
+    }
+
+    private boolean isInConfiguration(String address) {
+        return configuration.stream().anyMatch(server -> server.address().equals(address));
     }
 
     private void checkSameCluster(String leader, RaftStats leadersLog) {

@@ -75,14 +75,27 @@ final class OwnLogTest {
     }
 
     @Test
-    void waitsAWhileForTheLogOfANewLeaderThatIsSlow() {
-        it.late.add("b");
+    void waitsAWhileForTheLogOfAnUnknownLeaderThatIsSlow() {
+        watchLog();
+        it.leader(address("d"));
+        it.late.add("d");
 
         watchLog();
         assertEquals(Optional.of(AgentCondition.LOG_BEHIND), tracker.raftLogFault(), "it may be another cluster's");
 
         it.pass(Duration.ofSeconds(15));
         watchLog();
+        assertEquals(Optional.empty(), tracker.raftLogFault());
+    }
+
+    @Test
+    void doesNotWaitForASlowLeaderThatIsInItsRaftConfiguration() {
+        watchLog();
+        it.leader(address("c"));
+        it.late.add("c");
+
+        watchLog();
+
         assertEquals(Optional.empty(), tracker.raftLogFault());
     }
 
