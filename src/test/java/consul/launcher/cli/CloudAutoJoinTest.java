@@ -154,25 +154,6 @@ final class CloudAutoJoinTest {
         assertEquals(Map.of(), passed.environment());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "AWS_CONFIG_FILE,            /config, -ui,                         true",
-        "OTHER,                      true,    -retry-join-wan=dc3.example, true",
-        "AWS_USE_FIPS_ENDPOINT,      true,    -ui,                         true",
-        "AWS_USE_DUALSTACK_ENDPOINT, false,   -ui,                         true",
-        "AWS_USE_DUALSTACK_ENDPOINT, true,    -retry-join-wan=dc3.example, false"
-    })
-    void searchesWithoutIpv4InThePlaceOfAConsulWhoseEndpointItDoesNotChoose(
-            String variable, String value, String flag, boolean searches) {
-        var egress = new Egress(() -> true, reachingDualStackAnd(Reach.UNREACHABLE));
-        Discovery discovery = discoveryOf("-retry-join=provider=aws tag_key=a tag_value=b", flag);
-
-        Optional<SearchObstacle> found =
-                search("2.1.1", Map.of(variable, value), egress).obstacle(discovery);
-
-        assertEquals(searches, found.isPresent());
-    }
-
     private static Function<URI, Reach> reachingDualStackAnd(Reach usual) {
         return endpoint -> endpoint.getHost().endsWith(".api.aws") ? Reach.CONNECTED : usual;
     }

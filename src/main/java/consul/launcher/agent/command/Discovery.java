@@ -21,9 +21,8 @@ import java.util.TreeMap;
 /// @param names the host names and addresses that Consul is told to join
 /// @param searchesEc2 whether the user's `-retry-join` asks EC2, for whatever tag
 /// @param searchesByTag whether Consul itself asks EC2 for the instances with the launcher's tag
-/// @param joinsWan whether Consul has any `-retry-join-wan`. Only that list's last entry is known
 /// @param searchesWan whether Consul asks EC2 for the servers of other datacenters
-/// @param hasOwnEndpoint whether a cloud auto-join string of `-retry-join` has `endpoint=`
+/// @param mayHaveOwnEndpoint whether a cloud auto-join string may have `endpoint=`
 /// @param hasOwnPace whether the user sets `retry_interval` or `retry_max`
 /// @param guardsApi whether the agent's API may refuse a join: ACLs are on, or it opens only after the join
 public record Discovery(
@@ -31,15 +30,13 @@ public record Discovery(
         List<String> names,
         boolean searchesEc2,
         boolean searchesByTag,
-        boolean joinsWan,
         boolean searchesWan,
-        boolean hasOwnEndpoint,
+        boolean mayHaveOwnEndpoint,
         boolean hasOwnPace,
         boolean guardsApi) {
 
     /// For a command that joins no cluster.
-    public static final Discovery NONE =
-            new Discovery(Map.of(), List.of(), false, false, false, false, false, false, false);
+    public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false, false, false);
 
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
@@ -89,14 +86,17 @@ public record Discovery(
                 names,
                 !searches.isEmpty(),
                 searchesByTag,
-                explicit.has(ConsulOption.RETRY_JOIN_WAN),
                 searchesWan,
-                hasOwnEndpoint(agent),
+                mayHaveOwnEndpoint(agent),
                 hasOwnPace,
                 guardsApi);
     }
 
-    private static boolean hasOwnEndpoint(ConfiguredAgent agent) {
+    private static boolean mayHaveOwnEndpoint(ConfiguredAgent agent) {
+        if (agent.explicit().has(ConsulOption.RETRY_JOIN_WAN)) {
+            // Only that list's last entry is known.
+            return true;
+        }
         return entries(agent.explicit(), agent.variables()).stream()
                 .anyMatch(entry -> JoinString.parse(entry.value()).hasEndpoint());
     }

@@ -120,33 +120,22 @@ public record CloudAutoJoin(
         if (version.isEmpty() || !version.get().has(ConsulTrait.SEARCH_BY_ENDPOINT_VARIABLES)) {
             return PassedServers.beforeSearch(obstacleAtIpv4Endpoint());
         }
-        return examineEndpointVariables(discovery);
-    }
-
-    private PassedServers examineEndpointVariables(Discovery discovery) {
-        Ec2ApiSettings api = settings.ec2Api();
-        boolean asksDualStack = api.dualStack().orElse(false);
-        if (api.endpoint().isPresent() && (asksDualStack || api.fips())) {
+        if (settings.ec2Api().dualStack().orElse(false) || settings.ec2Api().fips()) {
             return PassedServers.beforeSearch(refusalOfCustomEndpoint());
         }
-        if (api.endpoint().isPresent() || asksDualStack || discovery.hasOwnEndpoint()) {
+        if (mayHaveChosenEndpoint(discovery)) {
             return PassedServers.NONE;
         }
         Optional<SearchObstacle> obstacle = obstacleAtIpv4Endpoint();
-        if (obstacle.isEmpty()) {
-            return PassedServers.NONE;
-        }
-        if (mayHaveChosenEndpoint(discovery)) {
-            return PassedServers.beforeSearch(Optional.of(SearchObstacle.slow(
-                    "this Consul may search by tag at an endpoint that can't be reached without IPv4")));
-        }
-        return reachesDualStackEndpoint() ? PassedServers.BY_DUAL_STACK : PassedServers.beforeSearch(obstacle);
+        return obstacle.isPresent() && reachesDualStackEndpoint()
+                ? PassedServers.BY_DUAL_STACK
+                : PassedServers.beforeSearch(obstacle);
     }
 
-    /// The variable for the dual-stack endpoint would overrule such a choice, or make Consul's AWS SDK refuse it.
     private boolean mayHaveChosenEndpoint(Discovery discovery) {
         Ec2ApiSettings api = settings.ec2Api();
-        return api.dualStack().isPresent() || api.fips() || discovery.joinsWan() || hasAwsConfigFile();
+        boolean byVariable = api.endpoint().isPresent() || api.dualStack().isPresent();
+        return byVariable || discovery.mayHaveOwnEndpoint() || hasAwsConfigFile();
     }
 
     private boolean reachesDualStackEndpoint() {
