@@ -13,10 +13,7 @@ import java.util.Optional;
 /// The index must be higher than any that the lost cluster has reached, which nobody knows. It should be no higher
 /// than that needs, since some clients keep it in 32 bits, and it can never be lowered.
 final class RestoreIndex {
-    /// The most that a cluster is assumed to write, on average.
-    private static final long ENTRIES_PER_SECOND = 1000;
-
-    /// For bursts of writes, and for clocks that differ.
+    /// For a restore into a running cluster, which goes on writing while a person reads the question.
     private static final long MARGIN = 5_000_000;
 
     /// An index that the store's cluster had reached at a time.
@@ -30,15 +27,28 @@ final class RestoreIndex {
 
     private RestoreIndex() {}
 
+    /// For a restore into a running cluster.
+    ///
     /// @param stored see [#inStore]
-    static long of(Reached stored, Target target, Instant now) {
+    static long of(Reached stored, WriteRate rate, Target target, Instant now) {
         if (target.ownsStore() && target.index() >= stored.index()) {
             // No cluster was lost, so there are no unknown writes.
             return target.index() + MARGIN;
         }
+        return Math.max(estimate(stored, rate, now), target.index()) + MARGIN;
+    }
+
+    /// For a restore before the first election.
+    ///
+    /// @param stored see [#inStore]
+    static long ofLostCluster(Reached stored, WriteRate rate, Instant now) {
+        return estimate(stored, rate, now) + rate.burst();
+    }
+
+    /// The store can't tell a cluster that was off from one whose snapshots failed, so all the time counts.
+    private static long estimate(Reached stored, WriteRate rate, Instant now) {
         long seconds = Math.max(0, Duration.between(stored.at(), now).toSeconds());
-        long estimate = stored.index() + seconds * ENTRIES_PER_SECOND;
-        return Math.max(estimate, target.index()) + MARGIN;
+        return stored.index() + seconds * rate.perSecond();
     }
 
     /// The highest index that a store knows, with the time of its latest knowledge. The last restore counts only until

@@ -61,7 +61,7 @@ final class IndexHistoryTest {
         store("dc1", Duration.ofSeconds(10), 700);
         store("dc2", Duration.ZERO, 900_000);
 
-        assertEquals(5_010_700, history().nextIndex(old, NEW_CLUSTER));
+        assertEquals(5_000_710, history().nextIndex(old, NEW_CLUSTER));
     }
 
     /// The cluster writes a burst and 1,000 entries a second, and is lost again and again, mostly without a snapshot.
