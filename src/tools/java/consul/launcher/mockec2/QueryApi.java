@@ -81,11 +81,12 @@ final class QueryApi {
                 .map(tag -> "<item>" + element("key", tag.getKey()) + element("value", tag.getValue()) + "</item>")
                 .collect(Collectors.joining());
         return """
-                <item>%s<instancesSet><item>%s<instanceState>%s</instanceState>%s%s<placement>%s</placement>%s\
+                <item>%s%s<instancesSet><item>%s<instanceState>%s</instanceState>%s%s<placement>%s</placement>%s\
                 <tagSet>%s</tagSet></item></instancesSet></item>
                 """.formatted(
                         // Consul's discovery ends with a panic without it.
                         element("reservationId", "r-" + instance.id.substring(2)),
+                        element("ownerId", ACCOUNT),
                         element("instanceId", instance.id),
                         element("name", instance.state().text()),
                         element("instanceType", instance.type),

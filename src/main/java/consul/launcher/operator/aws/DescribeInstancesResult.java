@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Result of DescribeInstances: all instances asked for, or a failure. A list with a missing page is a failure.
 public sealed interface DescribeInstancesResult permits DescribeInstancesResult.Instances, AwsFailure {
@@ -27,6 +28,19 @@ public sealed interface DescribeInstancesResult permits DescribeInstancesResult.
     /// None after a failure.
     default List<Ec2Instance> instancesOrNone() {
         return this instanceof Instances found ? found.all() : List.of();
+    }
+
+    /// The account of these instances; empty unless the answer shows them all in the same one.
+    default Optional<String> accountOf(Set<String> ids) {
+        Map<String, String> accounts = new HashMap<>();
+        for (Ec2Instance instance : instancesOrNone()) {
+            if (ids.contains(instance.id())) {
+                instance.account().ifPresent(account -> accounts.put(instance.id(), account));
+            }
+        }
+        Set<String> distinct = Set.copyOf(accounts.values());
+        boolean isOne = accounts.size() == ids.size() && distinct.size() == 1;
+        return isOne ? distinct.stream().findAny() : Optional.empty();
     }
 
     /// The state of an instance; empty if that isn't in the answer.

@@ -14,11 +14,26 @@ import java.util.Set;
 ///     written as Consul writes them. Other interfaces may be those of tasks. A terminated instance has no address
 /// @param group the name of its autoscaling group
 /// @param launches empty if EC2's answer has no valid `launchTime`
+/// @param account the id of the AWS account that owns it; empty if EC2's answer has no valid `ownerId`
 public record Ec2Instance(
-        String id, State state, List<String> addresses, Optional<String> group, Optional<Launches> launches) {
+        String id,
+        State state,
+        List<String> addresses,
+        Optional<String> group,
+        Optional<Launches> launches,
+        Optional<String> account) {
 
     public Ec2Instance {
         addresses = List.copyOf(addresses);
+    }
+
+    public Ec2Instance(
+            String id, State state, List<String> addresses, Optional<String> group, Optional<Launches> launches) {
+        this(id, state, addresses, group, launches, /* account= */ Optional.empty());
+    }
+
+    public Ec2Instance inAccount(String owner) {
+        return new Ec2Instance(id, state, addresses, group, launches, Optional.of(owner));
     }
 
     /// The address at which it is asked and joined. Its agent may advertise another, so compare by [#isAtAny].

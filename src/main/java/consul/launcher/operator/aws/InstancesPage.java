@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import okhttp3.HttpUrl;
@@ -20,7 +21,8 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
 
     private static final String RESPONSE = "/DescribeInstancesResponse";
     private static final String RESERVATIONS = RESPONSE + "/reservationSet";
-    private static final String INSTANCE = RESERVATIONS + "/item/instancesSet/item";
+    private static final String RESERVATION = RESERVATIONS + "/item";
+    private static final String INSTANCE = RESERVATION + "/instancesSet/item";
     private static final String TAG = INSTANCE + "/tagSet/item";
     private static final String INTERFACE = INSTANCE + "/networkInterfaceSet/item";
     private static final String ATTACH_TIME = INTERFACE + "/attachment/attachTime";
@@ -28,6 +30,8 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
 
     /// Every instance of an autoscaling group has this tag, with the group's name.
     private static final String GROUP = "aws:autoscaling:groupName";
+
+    private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
 
     /// @throws XMLStreamException if it is not a whole answer of DescribeInstances
     static InstancesPage read(String xml) throws XMLStreamException {
@@ -46,6 +50,9 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
         private boolean hasReservations;
         private String nextToken = "";
 
+        private final List<Ec2Instance> ofCurrentReservation = new ArrayList<>();
+        private String ownerOfCurrentReservation = "";
+
         /// The first text at each path of the current instance.
         private final Map<String, String> texts = new HashMap<>();
 
@@ -62,6 +69,8 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
             switch (path) {
                 case RESERVATIONS -> hasReservations = true;
                 case RESPONSE + "/nextToken" -> nextToken += text;
+                case RESERVATION + "/ownerId" -> ownerOfCurrentReservation = text;
+                case RESERVATION -> endReservation();
                 case TAG -> endTag();
                 case ATTACH_TIME -> timeOf(text).ifPresent(attachTimes::add);
                 case IPV6_ADDRESS -> ipv6OfCurrentInterface.add(text);
@@ -69,6 +78,15 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
                 case INSTANCE -> endInstance();
                 default -> texts.putIfAbsent(path, text);
             }
+        }
+
+        private void endReservation() {
+            boolean hasOwner = ACCOUNT.matcher(ownerOfCurrentReservation).matches();
+            for (Ec2Instance instance : ofCurrentReservation) {
+                instances.add(hasOwner ? instance.inAccount(ownerOfCurrentReservation) : instance);
+            }
+            ofCurrentReservation.clear();
+            ownerOfCurrentReservation = "";
         }
 
         private void endTag() {
@@ -93,7 +111,7 @@ record InstancesPage(List<Ec2Instance> instances, String nextToken) {
             if (id.isEmpty() || state.isEmpty()) {
                 throw new XMLStreamException("an instance has no id or no state");
             }
-            instances.add(new Ec2Instance(id, Ec2Instance.State.of(state), addresses(), group, launches()));
+            ofCurrentReservation.add(new Ec2Instance(id, Ec2Instance.State.of(state), addresses(), group, launches()));
             texts.clear();
             attachTimes.clear();
             ipv6OfPrimaryInterface.clear();

@@ -103,6 +103,28 @@ final class InstancesPageTest {
                 page("<DescribeInstancesResponse><reservationSet/></DescribeInstancesResponse>"));
     }
 
+    @Test
+    void givesEachInstanceTheAccountOfItsReservation() throws XMLStreamException {
+        String instances = """
+                <instancesSet><item><instanceId>i-1</instanceId><instanceState><name>running</name></instanceState>
+                <networkInterfaceSet><item><ownerId>999999999999</ownerId></item></networkInterfaceSet>
+                </item></instancesSet>""";
+
+        InstancesPage page = page("""
+                <DescribeInstancesResponse><reservationSet>
+                <item><ownerId>111122223333</ownerId>%1$s</item>
+                <item>%1$s</item>
+                <item>%1$s<ownerId>444455556666</ownerId></item>
+                <item><ownerId>no account</ownerId>%1$s</item>
+                </reservationSet></DescribeInstancesResponse>""".formatted(instances));
+
+        assertEquals(
+                List.of("111122223333", "none", "444455556666", "none"),
+                page.instances().stream()
+                        .map(each -> each.account().orElse("none"))
+                        .toList());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "shutting-down, SHUTTING_DOWN",
