@@ -9,8 +9,12 @@ import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
+import consul.launcher.operator.cluster.MemberIndex;
 import consul.launcher.operator.restore.AliveServers;
 import consul.launcher.operator.restore.ClusterIds;
 import consul.launcher.operator.restore.RestoreObstacle;
@@ -22,6 +26,7 @@ import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,7 +36,7 @@ import java.util.Set;
 
 /// Ties a store to one cluster, by the rules of [StoreOwner]. Whoever changes a store asks here first.
 ///
-/// @param ec2 is asked only if the store records other servers than this cluster's
+/// @param ec2 is asked only if the store records other servers than this cluster's, or no account
 /// @param clock the system's, since its times are compared with those of other machines
 public record StoreOwnership(
         ConsulClient agent,
@@ -40,6 +45,9 @@ public record StoreOwnership(
         Ec2InstanceLookup ec2,
         InstantSource clock,
         Log log) {
+
+    /// Short, since a snapshot waits for it, and needs no account.
+    private static final Duration ACCOUNT_TIMEOUT = Duration.ofSeconds(3);
 
     /// Prepares the store for this cluster's snapshots, and records which servers the cluster has now.
     ///
@@ -59,11 +67,30 @@ public record StoreOwnership(
         Set<String> scope = owner.map(StoreOwner::scope)
                 .filter(recorded -> recorded.containsAll(known))
                 .orElse(known);
-        StoreOwner current = StoreOwner.of(
+        StoreOwner described = StoreOwner.of(
                 id, clock.instant(), servers, scope, settings.snapshot().interval());
+        StoreOwner current = accountOf(described.marker().servers(), owner)
+                .map(described::inAccount)
+                .orElse(described);
         if (owner.filter(current::isSameAs).isEmpty()) {
             current.write(store);
         }
+    }
+
+    /// An instance never changes its account, but a cluster can move to instances of another.
+    private Optional<String> accountOf(Set<String> instances, Optional<StoreOwner> owner) {
+        Optional<String> recorded = owner.filter(each -> each.marker().servers().containsAll(instances))
+                .flatMap(StoreOwner::account);
+        if (recorded.isPresent()) {
+            return recorded;
+        }
+        // Without a tag the account proves nothing, and such a cluster may have no access to EC2.
+        boolean hasTag = settings.agent().tag().isPresent();
+        boolean isOnEc2 = instances.stream().allMatch(InstanceId::isOne);
+        if (!hasTag || !isOnEc2 || !new FailSafe(settings).allowsAws()) {
+            return Optional.empty();
+        }
+        return ec2.byIds(instances, ACCOUNT_TIMEOUT).accountOf(instances);
     }
 
     /// Whether the store's snapshots were taken of this very cluster, whatever id that has now.
@@ -145,7 +172,8 @@ public record StoreOwnership(
         return StoreOwner.scopeOf(settings, ConsulAnswers.value(agent.self(), "who it is"));
     }
 
-    private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, boolean isQuiet) {
+    private boolean isLost(StoreOwner owner, List<StoreOwner.Server> servers, boolean isQuiet)
+            throws SnapshotException {
         List<String> instances = new ArrayList<>(servers.stream()
                 .map(StoreOwner.Server::instance)
                 .filter(InstanceId::isOne)
@@ -155,7 +183,18 @@ public record StoreOwnership(
             return false;
         }
         owner.marker().servers().stream().filter(InstanceId::isOne).forEach(instances::add);
-        return owner.isLost(servers, ec2.byIds(instances, Ec2Client.TIMEOUT), isQuiet);
+        DescribeInstancesResult answer = ec2.byIds(instances, Ec2Client.TIMEOUT);
+        if (owner.withoutAccount().isLost(servers, answer, isQuiet)) {
+            return true;
+        }
+        return owner.isLost(servers, answer, isQuiet) && hasAllTaggedInstances();
+    }
+
+    /// Whether each instance with the tag is terminated, or runs an agent of this cluster.
+    private boolean hasAllTaggedInstances() throws SnapshotException {
+        MemberIndex members = MemberIndex.ofAlive(ConsulAnswers.value(agent.members(), "for its members"));
+        return ec2.tagged(Ec2Client.TIMEOUT) instanceof Instances tagged
+                && tagged.all().stream().allMatch(each -> each.state() == State.TERMINATED || members.has(each));
     }
 
     private Instant newestTime(List<StoredSnapshot> stored) {

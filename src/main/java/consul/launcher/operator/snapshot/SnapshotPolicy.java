@@ -22,8 +22,13 @@ public final class SnapshotPolicy {
     ///
     /// @param newest the time of the store's newest snapshot
     public static boolean isQuiet(Optional<StoreOwner> owner, Instant newest, SnapshotSettings own, Instant now) {
+        return !now.isBefore(quietFrom(owner, newest, own));
+    }
+
+    /// When the store [is quiet](#isQuiet), unless it gets another snapshot.
+    public static Instant quietFrom(Optional<StoreOwner> owner, Instant newest, SnapshotSettings own) {
         Duration interval = owner.flatMap(StoreOwner::interval).orElse(own.interval());
-        return !now.isBefore(newest.plus(interval.multipliedBy(2)));
+        return newest.plus(interval.multipliedBy(2));
     }
 
     /// The datacenter's newest snapshot, unless the next one is due.

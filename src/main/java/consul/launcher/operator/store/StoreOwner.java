@@ -29,22 +29,29 @@ import java.util.stream.Collectors;
 /// servers, or [is lost](#isLost). The cluster's id proves none of these, since it travels with each snapshot.
 ///
 /// The first line is the [ClusterMarker]. The second has the same form, with raft ids as servers. The lines
-/// `addresses=…`, `scope=…` and `interval=…` follow. A file may lack all but the first.
+/// `addresses=…`, `scope=…`, `interval=…` and `account=…` follow. A file may lack all but the first.
 ///
 /// @param raftIds of the cluster's servers. They distinguish the cluster from a later one on the same instances
 /// @param addresses the servers' raft addresses. They distinguish it from another that runs beside it there
 /// @param scope see [#scopeOf]
 /// @param interval the cluster's `CONSUL_SNAPSHOT_INTERVAL`
+/// @param account the AWS account in which EC2 has shown all the servers' instances. It is no part of the scope, since
+///     0.12.0 would then never find itself within that
 public record StoreOwner(
         ClusterMarker marker,
         Set<String> raftIds,
         Set<String> addresses,
         Set<String> scope,
-        Optional<Duration> interval) {
+        Optional<Duration> interval,
+        Optional<String> account) {
 
     private static final String ADDRESSES = "addresses=";
     private static final String SCOPE = "scope=";
     private static final String INTERVAL = "interval=";
+    private static final String ACCOUNT = "account=";
+
+    private static final String TAG = "tag:";
+    private static final String REGION = "region:";
 
     /// A server of this cluster that is alive.
     ///
@@ -52,6 +59,15 @@ public record StoreOwner(
     /// @param address its raft address
     /// @param emptySince when its raft directory was empty, if the server reports that
     public record Server(String raftId, String instance, String address, Optional<Instant> emptySince) {}
+
+    public StoreOwner(
+            ClusterMarker marker,
+            Set<String> raftIds,
+            Set<String> addresses,
+            Set<String> scope,
+            Optional<Duration> interval) {
+        this(marker, raftIds, addresses, scope, interval, /* account= */ Optional.empty());
+    }
 
     public static StoreOwner of(String id, Instant at, List<Server> servers, Set<String> scope, Duration interval) {
         return new StoreOwner(
@@ -62,6 +78,14 @@ public record StoreOwner(
                 Optional.of(interval));
     }
 
+    public StoreOwner inAccount(String id) {
+        return new StoreOwner(marker, raftIds, addresses, scope, interval, Optional.of(id));
+    }
+
+    public StoreOwner withoutAccount() {
+        return new StoreOwner(marker, raftIds, addresses, scope, interval);
+    }
+
     /// A cluster's tag and region, as far as they are known, each as one word.
     ///
     /// @param agent any of the cluster's
@@ -69,8 +93,8 @@ public record StoreOwner(
         Set<String> scope = new HashSet<>();
         settings.agent()
                 .tag()
-                .ifPresent(tag -> scope.add("tag:" + URLEncoder.encode(tag.key() + "=" + tag.value(), UTF_8)));
-        agent.zone().flatMap(AwsRegion::ofZone).ifPresent(region -> scope.add("region:" + region));
+                .ifPresent(tag -> scope.add(TAG + URLEncoder.encode(tag.key() + "=" + tag.value(), UTF_8)));
+        agent.zone().flatMap(AwsRegion::ofZone).ifPresent(region -> scope.add(REGION + region));
         return scope;
     }
 
@@ -90,8 +114,13 @@ public record StoreOwner(
         }
         Set<String> raftIds = lines.size() > 1 ? lines.get(1).servers() : Set.of();
         Optional<Duration> interval = valueOf(INTERVAL, text).map(Duration::parse);
-        return Optional.of(
-                new StoreOwner(lines.getFirst(), raftIds, wordsOf(ADDRESSES, text), wordsOf(SCOPE, text), interval));
+        return Optional.of(new StoreOwner(
+                lines.getFirst(),
+                raftIds,
+                wordsOf(ADDRESSES, text),
+                wordsOf(SCOPE, text),
+                interval,
+                valueOf(ACCOUNT, text)));
     }
 
     private static Set<String> wordsOf(String key, String text) {
@@ -112,6 +141,7 @@ public record StoreOwner(
         var text = new StringBuilder(ClusterMarker.text(List.of(marker, secondLine)));
         text.append(line(ADDRESSES, addresses)).append(line(SCOPE, scope));
         interval.ifPresent(time -> text.append(INTERVAL + time + "\n"));
+        account.ifPresent(id -> text.append(ACCOUNT + id + "\n"));
         store.writeText(ClusterMarker.OWNER, text.toString());
     }
 
@@ -119,13 +149,14 @@ public record StoreOwner(
         return words.isEmpty() ? "" : key + String.join(",", new TreeSet<>(words)) + "\n";
     }
 
-    /// Whether both have the same servers, scope and interval.
+    /// Whether both have the same servers, scope, interval and account.
     public boolean isSameAs(StoreOwner other) {
         return raftIds.equals(other.raftIds)
                 && marker.servers().equals(other.marker.servers())
                 && addresses.equals(other.addresses)
                 && scope.equals(other.scope)
-                && interval.equals(other.interval);
+                && interval.equals(other.interval)
+                && account.equals(other.account);
     }
 
     /// The servers' instances or node names, for a message.
@@ -191,10 +222,12 @@ public record StoreOwner(
     /// Whether the owner is lost: each of its servers' instances is terminated, or one of these servers has taken
     /// the old server's place there.
     ///
-    /// EC2 forgets a terminated instance after about an hour, but doesn't know those of another account
-    /// either. So if it knows none of them, the store must be quiet too.
+    /// EC2 forgets a terminated instance after about an hour, but doesn't know those of another account or region
+    /// either. So if it knows none of them, the store must be quiet too, unless it records a tag, a region, and the
+    /// account of these servers.
     ///
-    /// Ask [#isWithin] first.
+    /// Ask [#isWithin] first. The owner may also have moved to other instances with its tag since it last wrote to
+    /// the store. If one of those could hold data, ask the owner [#withoutAccount].
     ///
     /// @param ec2 the answer about the instances of the owner and of these servers
     /// @param isQuiet whether the owner has missed two snapshots
@@ -220,7 +253,15 @@ public record StoreOwner(
                 return false;
             }
         }
-        return isQuiet || (isAnyKnown && !hasUnknownServer && !mayRunBeside);
+        boolean hasAskedOwnersEc2 = isAnyKnown || sharesAccountWith(ownInstances, ec2);
+        return isQuiet || (hasAskedOwnersEc2 && !hasUnknownServer && !mayRunBeside);
+    }
+
+    /// False without a recorded tag and region, since [#isWithin] then lets any cluster of the account pass.
+    private boolean sharesAccountWith(Set<String> instances, DescribeInstancesResult ec2) {
+        boolean hasTag = scope.stream().anyMatch(word -> word.startsWith(TAG));
+        boolean hasRegion = scope.stream().anyMatch(word -> word.startsWith(REGION));
+        return hasTag && hasRegion && account.isPresent() && account.equals(ec2.accountOf(instances));
     }
 
     private static Set<String> all(List<Server> servers, Function<Server, String> part) {

@@ -42,6 +42,10 @@ final class SnapshotPolicyTest {
         var own = new SnapshotSettings(Optional.empty(), Duration.ofMinutes(1), 30, RecoveryMode.AUTO, false);
 
         assertEquals(isQuiet, SnapshotPolicy.isQuiet(Optional.of(owner), NOW.minus(age), own, NOW));
+        assertEquals(
+                isQuiet,
+                SnapshotPolicy.quietFrom(Optional.of(owner), NOW.minus(age), own)
+                        .equals(NOW));
     }
 
     /// The state was replaced 8 days and 6 days ago.

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Which cluster may change a store.
 final class StoreOwnerTest {
     private static final Instant NOW = Instant.parse("2026-12-17T12:00:00Z");
+    private static final String ACCOUNT = "111122223333";
 
     @ParameterizedTest
     @CsvSource({
@@ -107,6 +108,23 @@ final class StoreOwnerTest {
         assertEquals(isLost, owner(servers("1 2")).isLost(servers("4"), new Instances(known), isQuiet));
     }
 
+    @ParameterizedTest
+    @CsvSource({"tag:a region:b, true", "tag:a, false", "region:b, false"})
+    void isLostAtOnceInItsOwnAccountOnlyIfItHasATagAndARegion(String scope, boolean isLost) {
+        StoreOwner owner = StoreOwner.of("owner", NOW, servers("1"), Set.of(scope.split(" ")), Duration.ofHours(1));
+        Instances ec2 = new Instances(List.of(instance(4, State.RUNNING).inAccount(ACCOUNT)));
+
+        assertEquals(isLost, owner.inAccount(ACCOUNT).isLost(servers("4"), ec2, /* isQuiet= */ false));
+    }
+
+    @Test
+    void isNotLostInItsOwnAccountWhileAnInstanceOfItIsLeft() {
+        Instances ec2 =
+                new Instances(List.of(instance(4, State.RUNNING).inAccount(ACCOUNT), instance(2, State.STOPPED)));
+
+        assertFalse(owner(servers("1 2")).inAccount(ACCOUNT).isLost(servers("4"), ec2, /* isQuiet= */ false));
+    }
+
     @Test
     void isNotLostByItsQuietIfEc2CannotTell() {
         StoreOwner owner = owner(servers("1"));
@@ -129,7 +147,7 @@ final class StoreOwnerTest {
     @Test
     void readsWhatItWritesInLinesThatAReaderOfMarkersSkips(@TempDir Path directory) throws IOException {
         var store = new FileSnapshotStore(directory);
-        StoreOwner owner = owner(servers("1 2 3"));
+        StoreOwner owner = owner(servers("1 2 3")).inAccount(ACCOUNT);
 
         owner.write(store);
 
