@@ -6,7 +6,7 @@ import consul.launcher.common.variable.Variable;
 
 /// An ACL token that the leader creates, with its policy. The agent token is created last: a client with TLS waits for
 /// the agent token, and would then cache for half a minute that the default token is unknown.
-enum ManagedToken {
+public enum ManagedToken {
     DEFAULT("consul-default"),
     AGENT("consul-agent");
 
@@ -45,14 +45,14 @@ enum ManagedToken {
         this.policyName = policyName;
     }
 
-    Variable<String> variable() {
+    public Variable<String> variable() {
         return switch (this) {
             case DEFAULT -> Variables.CONSUL_ACL_DEFAULT_TOKEN;
             case AGENT -> Variables.CONSUL_ACL_AGENT_TOKEN;
         };
     }
 
-    String policyName() {
+    public String policyName() {
         return policyName;
     }
 

@@ -29,6 +29,11 @@ final class MessagePack {
             return (type >= 0x80 && type < 0x90) || type == 0xde || type == 0xdf;
         }
 
+        /// Go writes an empty slice as nil.
+        boolean isList() {
+            return (type >= 0x90 && type < 0xa0) || type == 0xdc || type == 0xdd || type == 0xc0;
+        }
+
         private boolean isText() {
             return (type >= 0xa0 && type < 0xc0) || (type >= 0xd9 && type <= 0xdb);
         }

@@ -3,8 +3,10 @@ package consul.launcher.operator.archive;
 import consul.launcher.operator.archive.MessagePack.Value;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -24,6 +26,9 @@ final class StateEntry {
 
     /// Consul's structs have about a dozen.
     private static final int MOST_FIELDS = 1000;
+
+    /// More than fit into a raft entry of Consul's default size, if each has an id.
+    private static final int MOST_STRUCTS = 50_000;
 
     private record Field(Value name, Value value) {}
 
@@ -85,6 +90,24 @@ final class StateEntry {
             return "";
         }
         return field.value().text().orElseThrow(() -> new UnknownFormatException("a field " + name + " is no text"));
+    }
+
+    /// The [#text] of one field of each struct in a list. A missing list counts as an empty one.
+    List<String> textsIn(String list, String name) throws IOException {
+        Field field = fields.get(list);
+        if (field == null) {
+            return List.of();
+        }
+        Buffer packed = new Buffer().write(field.value().packed());
+        MessagePack.Head head = MessagePack.copyHead(packed, new Buffer());
+        if (!head.isList() || head.values() > MOST_STRUCTS) {
+            throw new UnknownFormatException("a field " + list + " is no list of up to " + MOST_STRUCTS + " structs");
+        }
+        List<String> texts = new ArrayList<>();
+        while (texts.size() < head.values()) {
+            texts.add(read(packed).text(name));
+        }
+        return texts;
     }
 
     /// The bytes or the string in a field that must exist.

@@ -28,6 +28,7 @@ public final class StateReader {
     static final int KEY = 2;
     static final int SESSION = 3;
     static final int PREPARED_QUERY = 7;
+    static final int ACL_TOKEN = 17;
 
     /// The name of any other kind, before its number.
     public static final String UNKNOWN = "Unknown";
