@@ -24,6 +24,16 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
         AS_STORED
     }
 
+    /// Whether this cluster may add a file to the store.
+    private sealed interface Permission {
+        record Granted() implements Permission {}
+
+        /// The store is another cluster's.
+        record Refused() implements Permission {}
+
+        record Unknown(String error) implements Permission {}
+    }
+
     void run(String name, Confirmation confirmation, Content content) throws SnapshotException {
         ConsulClient agent = access.agent();
         String datacenter = ConsulAnswers.value(agent.self(), "who it is").datacenter();
@@ -62,13 +72,15 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
                 saveOrConfirmAgain(undo, archive.size(), mayWrite(agent), datacenter);
             }
             // Before the restore, which may replace the token.
-            boolean mayWrite = mayWrite(agent);
+            Permission permission = mayWrite(agent);
             upload(agent, prepared.file());
-            if (mayWrite) {
-                prepared.raisedIndex().ifPresent(indexes()::noteRestore);
-            } else {
-                context.print("This cluster saves nothing in that store. Only if the store's cluster is lost, "
-                        + access.ownership(agent).handOver() + ".");
+            switch (permission) {
+                case Permission.Granted _ -> prepared.raisedIndex().ifPresent(indexes()::noteRestore);
+                case Permission.Refused _ ->
+                    context.print("This cluster saves nothing in that store. Only if the store's cluster is lost, "
+                            + access.ownership(agent).handOver() + ".");
+                case Permission.Unknown(String error) ->
+                    context.print("It isn't known whose store this is, so this restore isn't noted there: " + error);
             }
             context.print(prepared.changes());
         }
@@ -93,18 +105,23 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
         return false;
     }
 
-    /// False if that can't be found out.
-    private boolean mayWrite(ConsulClient agent) {
+    private Permission mayWrite(ConsulClient agent) {
         try {
-            return access.ownership(agent).mayWrite();
+            return access.ownership(agent).mayWrite() ? new Permission.Granted() : new Permission.Refused();
         } catch (SnapshotException e) {
-            return false;
+            return new Permission.Unknown(e.getMessage());
         }
     }
 
-    private void saveOrConfirmAgain(UndoCopy undo, long restoredBytes, boolean mayWrite, String datacenter) {
+    private void saveOrConfirmAgain(UndoCopy undo, long restoredBytes, Permission permission, String datacenter) {
         try {
-            context.printLaidOut(mayWrite ? undo.saveInStore(restoredBytes) : undo.saveLocally(restoredBytes));
+            String lines = switch (permission) {
+                case Permission.Granted _ -> undo.saveInStore(restoredBytes);
+                case Permission.Refused _ -> undo.saveLocally(restoredBytes, "the store isn't this cluster's");
+                case Permission.Unknown(String error) ->
+                    undo.saveLocally(restoredBytes, "it isn't known whose store this is (" + error + ")");
+            };
+            context.printLaidOut(lines);
         } catch (SnapshotException e) {
             context.print("The present state can't be saved: " + e.getMessage());
             confirm("The restore then can't be undone. Type the datacenter's name again to go on: ", datacenter);

@@ -65,12 +65,14 @@ record UndoCopy(
     }
 
     /// As [#saveInStore], beside a store that this cluster must not change. The copy gets a store of its own.
-    String saveLocally(long restoredBytes) throws SnapshotException {
+    ///
+    /// @param reason why it must not, as a clause
+    String saveLocally(long restoredBytes, String reason) throws SnapshotException {
         Path directory = ScratchDirectory.lastingDirectory(access.temporaryDirectory());
         try {
             StoredSnapshot saved = save(new SnapshotAccess(context, new FileSnapshotStore(directory)), restoredBytes);
-            String where = "saved the state that the restore replaces in " + directory + ", since the store isn't this"
-                    + " cluster's. That directory may end with this container.";
+            String where = "saved the state that the restore replaces in " + directory + ", since " + reason
+                    + ". That directory may end with this container.";
             return howToUndo(where, "file://" + directory, saved);
         } catch (SnapshotException e) {
             directory.toFile().delete();

@@ -1,6 +1,7 @@
 package consul.launcher.cli.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.cli.CommandLine;
@@ -161,6 +162,18 @@ final class ManualRestoreTest {
         line.run(home, "no\n", "snapshot", "restore");
 
         line.out.assertHas("see whether that fits");
+    }
+
+    @Test
+    void takesAnErrorOfTheStoreForNoSignOfAnotherCluster() throws IOException {
+        Files.createDirectory(home.resolve("store/cluster"));
+        agent.keys.put("/v1/snapshot", "");
+
+        assertEquals(0, line.run(home, "", "snapshot", "restore", "--yes"), line.err::toString);
+
+        assertFalse(line.out.has("delete the file 'cluster'"), line.out::toString);
+        line.out.assertHas("It isn't known whose store this is");
+        assertFalse(Files.exists(home.resolve("store/restored-index")));
     }
 
     @Test
