@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Credentials;
@@ -48,6 +49,10 @@ final class AwsHttp implements SdkHttpClient {
 
     /// A page of a hundred instances with fifty long tags each is smaller than this.
     static final int MAX_RESPONSE_BYTES = 4 << 20;
+
+    /// The SDK makes a tree of S3's documents, with some hundred bytes for each element. A page of 1,000 objects has
+    /// about half as many start and end tags at most. EC2's pages have more, and are read as a stream.
+    private static final int MAX_S3_TAGS = 50_000;
 
     private static final String PROXY_AUTHORIZATION = "Proxy-Authorization";
     private static final Pattern ACTION = Pattern.compile("(?<=^Action=|&Action=)\\w++");
@@ -217,8 +222,18 @@ final class AwsHttp implements SdkHttpClient {
                 // Not an IOException, since that would be retried.
                 throw SdkClientException.create("more than " + MAX_RESPONSE_BYTES + " bytes");
             }
-            return new ByteArrayInputStream(source.readByteArray());
+            byte[] document = source.readByteArray();
+            if (service.id().equals("s3") && countTags(document) > MAX_S3_TAGS) {
+                throw SdkClientException.create("more than " + MAX_S3_TAGS + " XML tags");
+            }
+            return new ByteArrayInputStream(document);
         }
+    }
+
+    private static long countTags(byte[] document) {
+        return IntStream.range(0, document.length)
+                .filter(i -> document[i] == '<')
+                .count();
     }
 
     @Override

@@ -10,10 +10,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import okio.Buffer;
 import okio.ByteString;
 import okio.ForwardingSource;
@@ -31,6 +31,7 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -39,6 +40,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class S3Bucket {
 
     private static final String KMS = "aws:kms";
+
+    /// A million objects in S3's pages of 1,000. A server that lists without end is given up on there.
+    private static final int MAX_PAGES = 1000;
 
     /// @param name the object's key without the prefix
     public record Entry(String name, long size) {}
@@ -55,17 +59,28 @@ public final class S3Bucket {
     ///
     /// @param visitor returns whether to go on
     public void list(Predicate<Entry> visitor) throws AwsException {
-        api.get().call("ListBucket", Content.DOCUMENT, s3 -> allObjects(s3).allMatch(visitor));
+        api.get().call("ListBucket", Content.DOCUMENT, s3 -> visitAll(s3, visitor));
     }
 
-    private Stream<Entry> allObjects(S3Client s3) {
+    /// Returns whether the visitor has seen all.
+    private boolean visitAll(S3Client s3, Predicate<Entry> visitor) {
         ListObjectsV2Request request = ListObjectsV2Request.builder()
                 .bucket(bucket.name())
                 .prefix(bucket.prefix())
                 .delimiter("/")
                 .encodingType(EncodingType.URL)
                 .build();
-        return s3.listObjectsV2Paginator(request).contents().stream().map(this::entry);
+        Iterator<ListObjectsV2Response> pages =
+                s3.listObjectsV2Paginator(request).iterator();
+        for (int read = 0; pages.hasNext(); read++) {
+            if (read == MAX_PAGES) {
+                throw SdkClientException.create("no end after " + MAX_PAGES + " pages of objects");
+            }
+            if (!pages.next().contents().stream().map(this::entry).allMatch(visitor)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Entry entry(S3Object object) {

@@ -88,6 +88,28 @@ final class S3SnapshotStoreTest {
         assertEquals("/bucket", second.getUrl().encodedPath());
     }
 
+    @Test
+    void refusesAListWithoutAnEnd() throws Exception {
+        for (int number = 0; number < 1100; number++) {
+            server.answers(200, page("after-" + number));
+        }
+
+        String message = message(store("s3://bucket")::list);
+        assertTrue(message.contains("no end after 1000 pages"), message);
+        assertEquals(1000, server.count());
+    }
+
+    /// The SDK's tree of such a document is larger than the launcher's heap.
+    @ParameterizedTest
+    @CsvSource({"200, ListBucketResult", "403, Error"})
+    void refusesADocumentOfTinyElements(int status, String root) throws Exception {
+        server.answers(status, "<" + root + ">" + "<a/>".repeat(1_000_000) + "</" + root + ">");
+
+        String message = message(store("s3://bucket")::list);
+        assertTrue(message.contains("more than 50000 XML tags"), message);
+        assertEquals(1, server.count());
+    }
+
     /// The first question goes to a region that may be the wrong one.
     @ParameterizedTest
     @CsvSource({"301,PermanentRedirect", "307,TemporaryRedirect", "400,AuthorizationHeaderMalformed"})
