@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery;
 import consul.launcher.agent.data.DataFiles.DamagedFileException;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.common.log.ScreenText;
 import consul.launcher.operator.ledger.DeathProof;
 import consul.launcher.operator.ledger.LedgerFile;
 import consul.launcher.operator.ledger.RecoveryLedger;
@@ -56,7 +57,8 @@ public record RecoveryStatusText(LauncherFiles files, InstantSource clock) {
                 .entry()
                 .map(entry -> "consul-launcher recovery " + entry.hash() + " " + entry.step())
                 .orElse("no plan is being applied");
-        String owner = files.read(LauncherFiles.OWNER).orElse("not known yet");
+        String owner =
+                files.read(LauncherFiles.OWNER).map(ScreenText::shortened).orElse("not known yet");
         String peers = wording.apply(files.journal().peersFile());
         return """
                 data directory  %s

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.data.LauncherFiles;
@@ -72,6 +73,17 @@ final class RecoveryCommandTest {
 
         out.assertHas("no launcher runs with the data directory " + data);
         out.assertHas("By hand: consul-launcher recovery apply " + HASH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"audit.log", "owner", "journal", "ledger", "report", "snapshots", "faults", "bootstrap"})
+    void printsNoHugeLineOfADamagedFile(String name) throws IOException {
+        Files.writeString(data.resolve("launcher/" + name), "x".repeat(1_000_000));
+
+        line.run(data, "", "recovery", "status");
+
+        int printed = out.toString().length() + err.toString().length();
+        assertTrue(printed < 2000, printed + " characters");
     }
 
     @Test
