@@ -50,9 +50,9 @@ final class AwsHttp implements SdkHttpClient {
     /// A page of a hundred instances with fifty long tags each is smaller than this.
     static final int MAX_RESPONSE_BYTES = 4 << 20;
 
-    /// The SDK makes a tree of S3's documents, with some hundred bytes for each element. A page of 1,000 objects has
-    /// about half as many start and end tags at most. EC2's pages have more, and are read as a stream.
-    private static final int MAX_S3_TAGS = 50_000;
+    /// The most tags and attributes in a document of S3. The SDK makes a tree of it, with some hundred bytes for each.
+    /// A page of 1,000 objects has about half as many at most. EC2's pages have more, and are read as a stream.
+    private static final int MAX_S3_MARKUP = 50_000;
 
     private static final String PROXY_AUTHORIZATION = "Proxy-Authorization";
     private static final Pattern ACTION = Pattern.compile("(?<=^Action=|&Action=)\\w++");
@@ -223,16 +223,16 @@ final class AwsHttp implements SdkHttpClient {
                 throw SdkClientException.create("more than " + MAX_RESPONSE_BYTES + " bytes");
             }
             byte[] document = source.readByteArray();
-            if (service.id().equals("s3") && countTags(document) > MAX_S3_TAGS) {
-                throw SdkClientException.create("more than " + MAX_S3_TAGS + " XML tags");
+            if (service.id().equals("s3") && countMarkup(document) > MAX_S3_MARKUP) {
+                throw SdkClientException.create("more than " + MAX_S3_MARKUP + " XML tags and attributes");
             }
             return new ByteArrayInputStream(document);
         }
     }
 
-    private static long countTags(byte[] document) {
+    private static long countMarkup(byte[] document) {
         return IntStream.range(0, document.length)
-                .filter(i -> document[i] == '<')
+                .filter(i -> document[i] == '<' || document[i] == '=')
                 .count();
     }
 

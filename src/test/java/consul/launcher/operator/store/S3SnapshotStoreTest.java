@@ -110,6 +110,14 @@ final class S3SnapshotStoreTest {
         assertEquals(1, server.count());
     }
 
+    @Test
+    void refusesADocumentOfTinyAttributes() throws Exception {
+        server.answers(200, "<ListBucketResult>" + "<a b='' c='' d=''/>".repeat(20_000) + "</ListBucketResult>");
+
+        String message = message(store("s3://bucket")::list);
+        assertTrue(message.contains("more than 50000 XML tags and attributes"), message);
+    }
+
     /// The first question goes to a region that may be the wrong one.
     @ParameterizedTest
     @CsvSource({"301,PermanentRedirect", "307,TemporaryRedirect", "400,AuthorizationHeaderMalformed"})
