@@ -15,7 +15,7 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
-import consul.launcher.operator.bootstrap.BootstrapReport;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
@@ -79,7 +79,7 @@ final class RecordedFormatsTest {
     void readsWhatTheBootstrapWaitsFor(int format) throws IOException {
         LauncherFiles files = open(format + "/new-server");
 
-        Optional<String> report = new BootstrapReport(files).read(Instant.EPOCH);
+        Optional<String> report = new BootstrapReport(files).read(Instant.EPOCH).map(BootstrapReport.Wait::line);
 
         assertEquals(format < 9 ? Optional.empty() : Optional.of(text("launcher/bootstrap")), report);
     }

@@ -13,7 +13,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
-import consul.launcher.operator.bootstrap.BootstrapReport;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LaunchException;
@@ -136,7 +136,7 @@ public final class DoctorCommand {
     private FormationExam beginFormation(ConsulClient agent) {
         var bootstrap = new BootstrapReport(new LauncherFiles(target.dataDirectory()));
         Supplier<Optional<String>> bootstrapWait =
-                () -> bootstrap.read(context.clock().instant());
+                () -> bootstrap.read(context.clock().instant()).map(BootstrapReport.Wait::line);
         return new FormationExam(agent, new FormationSurvey(target)::take, bootstrapWait, deadline, report);
     }
 

@@ -2,6 +2,9 @@ package consul.launcher.operator.bootstrap;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.BootstrapReport.Cause;
+import consul.launcher.agent.data.BootstrapReport.Wait;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
@@ -88,7 +91,7 @@ public final class BootstrapWatch {
                 bootstrap(permit, step);
             }
             case Decision.Blocked<Permit> blocked -> {
-                report.write(blocked.line("bootstrap"));
+                report.write(new Wait(Cause.EARLIER_CLUSTER, blocked.line("bootstrap")));
                 warnIfItLasts(blocked, step);
                 watchClosely(step);
             }
@@ -98,7 +101,7 @@ public final class BootstrapWatch {
             }
             case Decision.Wait(Instant until, String why, String detail) -> {
                 String line = "no bootstrap yet: " + why + ": " + detail;
-                report.write(line);
+                report.write(new Wait(Cause.EARLIER_CLUSTER, line));
                 step.info(line);
                 nextPoll = Collections.min(List.of(nextPoll, until));
                 watchClosely(step);

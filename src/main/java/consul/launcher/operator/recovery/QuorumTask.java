@@ -8,7 +8,7 @@ import consul.launcher.common.protocol.Next;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.operator.blockers.RecoveryBlockersLog;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
-import consul.launcher.operator.bootstrap.BootstrapReport;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.operator.bootstrap.BootstrapWatch;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;
