@@ -60,6 +60,8 @@ public record StoreOwnership(
             keepId(owner.get().marker().id());
         } else if (owner.isPresent()) {
             succeed(owner.get(), servers, stored);
+        } else if (!stored.isEmpty()) {
+            holdUnlessOwn();
         }
         String id = ids().readOrCreate(StateClient.CLUSTER_ID);
         // A job that saves may lack the tag, which then stays recorded.
@@ -120,6 +122,19 @@ public record StoreOwnership(
         log.warn("the key " + StateClient.CLUSTER_ID + " was deleted or replaced, as by consul snapshot restore. The"
                 + " store names this cluster's servers, so snapshots go on; the earlier ones are kept for "
                 + HeldSnapshots.TIME.toDays() + " days");
+    }
+
+    /// A cluster gets its id before its first snapshot. So if it has none, the snapshots of a store without an owner
+    /// may be all that is left of a lost cluster.
+    private void holdUnlessOwn() throws SnapshotException {
+        if (ids().read(StateClient.CLUSTER_ID).isPresent()) {
+            return;
+        }
+        HeldSnapshots.hold(store, clock.instant());
+        log.warn("the store has snapshots that this cluster may not have taken, and no file '" + ClusterMarker.OWNER
+                + "' names their cluster. This cluster takes the store, and keeps them for "
+                + HeldSnapshots.TIME.toDays() + " days. If you need their data, find one with 'consul-launcher"
+                + " snapshot list', and restore it by its name");
     }
 
     /// Throws unless the owner is gone, and this cluster has its state.
