@@ -8,6 +8,7 @@ import consul.launcher.agent.data.DataDamage;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
 import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.Log;
@@ -127,6 +128,9 @@ public final class DataDirectory implements AutoCloseable {
         problems(data, plan.membership().identity()).forEach(problem -> log.warn(problem.line()));
         finishInterruptedRecovery();
         markNewServer();
+        if (plan.role().equals(Optional.of(AgentRole.SERVER))) {
+            deleteRestoreService(data, log);
+        }
     }
 
     /// Closes a server's raft data to other users. Call it once Consul's user owns the directory.
@@ -255,6 +259,18 @@ public final class DataDirectory implements AutoCloseable {
             } catch (IOException e) {
                 log.warn("can't record that this server is new, so a restart forgets it: " + e.getMessage());
             }
+        }
+    }
+
+    /// Up to 0.12.0, a leader registered the service `consul-restore` while a restore was waiting. Consul would
+    /// register
+    /// it again at each start, with a check that nobody renews.
+    static void deleteRestoreService(Path data, Log log) {
+        try {
+            new StoredRegistrations(new LauncherFiles(data).files()).deleteService("consul-restore");
+        } catch (IOException e) {
+            log.warn("can't delete the obsolete service consul-restore (" + FileErrors.describe(e)
+                    + "): run 'consul services deregister -id=consul-restore' here");
         }
     }
 
