@@ -119,7 +119,7 @@ final class TaskFactory {
     private Task hook(String name) {
         LifecycleActions group = new LifecycleActions(settings, this::identity, observer.ec2());
         int expectedServers = settings.agent().bootstrapExpect().orElse(0);
-        return new HookTask(name, expectedServers, agent, new VoterProgress(), group::send, observer.clock());
+        return new HookTask(name, expectedServers, agent, new VoterProgress(), files, group::send, observer.clock());
     }
 
     private List<NewerSnapshotSearch.Entry> snapshotsOf(String datacenter) throws IOException {

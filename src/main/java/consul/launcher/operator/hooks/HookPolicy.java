@@ -44,6 +44,14 @@ final class HookPolicy {
         return complete("this server is a healthy voter of " + voters.size());
     }
 
+    /// A blocked restore can outlast the hook, whose default result may be to abandon the instance. The next instance
+    /// would only wait for the same.
+    static Decision<Answer> launchingWithoutLeader(boolean isRestoreBlocked, Duration waited) {
+        return isRestoreBlocked
+                ? complete("this server waits for a restore that is blocked, and so would another instance")
+                : keepWaiting("this server is no voter yet", waited);
+    }
+
     static Decision<Answer> terminating(Need.Cause cause, Duration waited) {
         if (cause == Need.Cause.LEFT) {
             return complete("this server has left the cluster");

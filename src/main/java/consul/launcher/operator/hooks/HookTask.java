@@ -2,6 +2,8 @@ package consul.launcher.operator.hooks;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.protocol.Duty;
@@ -38,6 +40,7 @@ public final class HookTask implements Task {
     private final int expectedServers;
     private final ConsulClient agent;
     private final VoterProgress progress;
+    private final LauncherFiles files;
     private final Group group;
     private final InstantSource clock;
 
@@ -50,12 +53,14 @@ public final class HookTask implements Task {
             int expectedServers,
             ConsulClient agent,
             VoterProgress progress,
+            LauncherFiles files,
             Group group,
             InstantSource clock) {
         this.hook = hook;
         this.expectedServers = expectedServers;
         this.agent = agent;
         this.progress = progress;
+        this.files = files;
         this.group = group;
         this.clock = clock;
     }
@@ -78,12 +83,22 @@ public final class HookTask implements Task {
     private Decision<HookPolicy.Answer> decideLaunch(Duration waited) {
         // Without a leader Consul holds the request for the servers' health, and logs an error.
         String leader = agent.leader().toOptional().orElse("");
-        if (!leader.isEmpty()
-                && progress.judge(agent, /* mayWait= */ () -> true) instanceof ApiAnswer.Ok(Voters voters)
+        if (leader.isEmpty()) {
+            return HookPolicy.launchingWithoutLeader(isRestoreBlocked(), waited);
+        }
+        if (progress.judge(agent, /* mayWait= */ () -> true) instanceof ApiAnswer.Ok(Voters voters)
                 && agent.nodeId() instanceof ApiAnswer.Ok(String ownId)) {
             return HookPolicy.launching(voters, ownId, expectedServers, waited);
         }
         return HookPolicy.launching(Voters.UNKNOWN, "", expectedServers, waited);
+    }
+
+    /// Goes by the system's clock, as the time of the report's file does.
+    private boolean isRestoreBlocked() {
+        return new BootstrapReport(files)
+                .read(Instant.now())
+                .filter(wait -> wait.cause() == BootstrapReport.Cause.BLOCKED_RESTORE)
+                .isPresent();
     }
 
     /// Sends a new answer at once, and the same one every 20 s.

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
@@ -17,18 +19,25 @@ import consul.launcher.testkit.TestVoters;
 import consul.launcher.watch.duty.AgentState;
 import consul.launcher.watch.duty.DutyProfile;
 import consul.launcher.watch.duty.DutyProfiles;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A group that answers as the test says, and a clock that only the test moves.
 final class HookTaskTest {
 
     @AutoClose
     private final FakeAgent agent = new FakeAgent("1", 1);
+
+    @TempDir
+    private Path data;
 
     private final RecordedLog log = new RecordedLog();
     private final List<String> sent = new ArrayList<>();
@@ -49,7 +58,8 @@ final class HookTaskTest {
         makeVoter(true);
         agent.leader = "10.0.0.2:8300";
         ConsulClient client = agent.open();
-        HookTask task = new HookTask(hook, 3, client, TestVoters.progress(), this::send, () -> now);
+        HookTask task =
+                new HookTask(hook, 3, client, TestVoters.progress(), new LauncherFiles(data), this::send, () -> now);
         DutyProfile profile = DutyProfiles.of(AgentRole.SERVER, Set.of(duty), 3, agent.name, 0);
         DutyDriver driver = new DutyDriver(profile, task, new ConsulAgents(client, _ -> client), () -> now, log.log());
         driver.setInstance(instance);
@@ -131,6 +141,18 @@ final class HookTaskTest {
 
         assertEquals(List.of("HEARTBEAT in"), sent);
         assertEquals(0, agent.asked("/v1/operator"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BLOCKED_RESTORE, COMPLETE in", "RESTORE, HEARTBEAT in", "EARLIER_CLUSTER, HEARTBEAT in"})
+    void completesALaunchWithoutALeaderOnlyWhileARestoreIsBlocked(BootstrapReport.Cause cause, String answer) {
+        DutyDriver hooks = launch();
+        agent.leader = "";
+        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, "a line"));
+
+        poll(hooks, 1);
+
+        assertEquals(List.of(answer), sent);
     }
 
     @Test
