@@ -12,6 +12,7 @@ import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.ConditionProbe;
 import consul.launcher.watch.health.HealthCheck;
 import consul.launcher.watch.health.HealthFile;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.raftlog.RaftLogStallPoll;
 import consul.launcher.watch.raftlog.RaftLogStallProbe;
@@ -61,7 +62,7 @@ final class HealthLoop {
         this.probe = new ConditionProbe(
                 agent.profile().role(),
                 agent.client(),
-                agent.isFargate(),
+                () -> PendingRestore.read(agent.files(), Instant.now()),
                 agent.reporting().certificates(),
                 searchesByTag ? outage::runningHosts : List::of);
         var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());

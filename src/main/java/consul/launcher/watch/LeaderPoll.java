@@ -28,7 +28,7 @@ final class LeaderPoll {
 
     private final DutyProfile profile;
     private final ConsulClient agent;
-    private final BooleanSupplier isEnding;
+    private final BooleanSupplier mayCloseApi;
     private final InstantSource clock;
     private final Log log;
     private final int pollsBeforeWarning;
@@ -37,10 +37,11 @@ final class LeaderPoll {
     private int pollsWithoutAnswer;
     private boolean hasEverAnswered;
 
-    LeaderPoll(DutyProfile profile, ConsulClient agent, BooleanSupplier isEnding, InstantSource clock, Log log) {
+    /// @param mayCloseApi whether the agent is stopping or loads a snapshot, so that a closed API deserves no warning
+    LeaderPoll(DutyProfile profile, ConsulClient agent, BooleanSupplier mayCloseApi, InstantSource clock, Log log) {
         this.profile = profile;
         this.agent = agent;
-        this.isEnding = isEnding;
+        this.mayCloseApi = mayCloseApi;
         this.clock = clock;
         this.log = log;
         this.pollsBeforeWarning = agent.security().usesAutoEncrypt() ? POLLS_FOR_CERTIFICATE : POLLS_BEFORE_WARNING;
@@ -97,7 +98,7 @@ final class LeaderPoll {
             hasEverAnswered = true;
         }
         pollsWithoutAnswer = seen.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
-        if (pollsWithoutAnswer == pollsBeforeWarning && !isEnding.getAsBoolean()) {
+        if (pollsWithoutAnswer == pollsBeforeWarning && !mayCloseApi.getAsBoolean()) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
                     + seen.leader().describe()
                     + ": if its API is elsewhere, set CONSUL_HTTP_ADDR, to https://… for HTTPS, and CONSUL_CACERT."

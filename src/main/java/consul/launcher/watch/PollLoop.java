@@ -24,6 +24,7 @@ import consul.launcher.watch.duty.AgentStateTracker;
 import consul.launcher.watch.duty.ApiFeature;
 import consul.launcher.watch.duty.WakeRule;
 import consul.launcher.watch.health.AgentObservation;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.health.Readiness;
 import consul.launcher.watch.stop.LastSnapshot;
 import consul.launcher.watch.stop.LeaveProcedure;
@@ -93,7 +94,7 @@ final class PollLoop {
         this.isEnding = isEnding;
         this.lastSnapshot = lastSnapshot;
         this.failures = log.withoutRepetitions();
-        this.leaderPoll = new LeaderPoll(agent.profile(), client, isEnding, agent.clock(), log);
+        this.leaderPoll = new LeaderPoll(agent.profile(), client, this::mayCloseApi, agent.clock(), log);
         this.readiness = new ReadinessPoll(agent, readyFile, isEnding, log);
         this.restarts = new ClientRestarts(agent.controls().pause(), agent.clock(), log);
         this.healthLoop = new HealthLoop(agent, restarts, isEnding, log);
@@ -132,6 +133,13 @@ final class PollLoop {
             poll();
             sleeper.sleep(interval());
         }
+    }
+
+    private boolean mayCloseApi() {
+        return isEnding.getAsBoolean()
+                || PendingRestore.read(agent.files(), Instant.now())
+                        .filter(PendingRestore::isUnderWay)
+                        .isPresent();
     }
 
     private void start(DiskWatch watch, Threads threads) {
@@ -187,14 +195,10 @@ final class PollLoop {
             forgetOwnRounds();
             return;
         }
-        // Register consul-restore first: a client that sees only consul-snapshot assumes that no restore is pending.
-        boolean isAnnounced = readiness.announceRestore();
-        if (isAnnounced) {
-            snapshotService.lead(leader.since());
-        }
+        snapshotService.lead(leader.since());
     }
 
-    /// What this server found as the leader no longer counts, least of all its advice to restore.
+    /// What this server found as the leader no longer counts.
     private void forgetOwnRounds() {
         agent.reporting().observations().accept(Prerequisite.SNAPSHOT_ROUND.holds(""));
         try {

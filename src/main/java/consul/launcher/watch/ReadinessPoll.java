@@ -1,9 +1,7 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
-import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.context.WatchedAgent;
@@ -26,14 +24,12 @@ final class ReadinessPoll {
     private final WatchedAgent agent;
     private final Optional<ReadyFile> file;
     private final BooleanSupplier isEnding;
-    private final RestoreWait restore;
     private final Log changes;
     private final Log failures;
 
     private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
     private volatile AgentObservation latest = AgentObservation.NONE;
     private ApiAnswer<String> lastRead = AgentObservation.NONE.leader();
-    private RestoreService.Lookup restoreLookup = RestoreService.Lookup.NONE;
     private boolean leaderWasSlow;
     private boolean stopped;
 
@@ -41,8 +37,6 @@ final class ReadinessPoll {
         this.agent = agent;
         this.isEnding = isEnding;
         this.file = file;
-        NewServerMark mark = new NewServerMark(agent.files().data());
-        this.restore = new RestoreWait(agent.client(), mark, agent.serverStart().awaitsRestore(), agent.clock(), log);
         this.changes = log.withoutRepetitions();
         this.failures = log.withoutRepetitions();
     }
@@ -57,7 +51,6 @@ final class ReadinessPoll {
             backoff.reset();
         }
         if (!begun.hasLeader()) {
-            restore.pollWithoutLeader();
             return begun;
         }
         return completeWithLeader(begun.withFault(raftLogFault), wasReady);
@@ -71,12 +64,10 @@ final class ReadinessPoll {
         writeFile();
     }
 
-    private AgentObservation completeWithLeader(AgentObservation begun, boolean wasReady) {
+    private AgentObservation completeWithLeader(AgentObservation seen, boolean wasReady) {
         if (!wasReady && isAnotherAgent()) {
-            return begun.withAnotherAgent(true);
+            return seen.withAnotherAgent(true);
         }
-        restore.poll();
-        AgentObservation seen = begun.withRestorePending(!restore.isOver());
         if (Readiness.obstacle(seen).isPresent()) {
             return seen;
         }
@@ -87,11 +78,10 @@ final class ReadinessPoll {
         if (!wasReady && hasChangedLeader(seen)) {
             return seen;
         }
-        return withRead.withRestorePending(isClientBeforeRestore(wasReady));
+        return withRead;
     }
 
-    /// Logs nothing for an agent that hasn't found its first leader yet, nor while [RestoreWait] waits, which logs that
-    /// itself.
+    /// Logs nothing for an agent that hasn't found its first leader yet.
     private void logChange(boolean wasReady) {
         Optional<String> problem = Readiness.problem(latest);
         if (problem.isEmpty()) {
@@ -99,17 +89,12 @@ final class ReadinessPoll {
         } else if (isEnding.getAsBoolean()) {
             changes.info("not ready: the agent is stopping");
         } else if (latest.hasLeader()) {
-            problem.filter(_ -> restore.isOver()).ifPresent(text -> changes.info("not ready: " + text));
+            changes.info("not ready: " + problem.get());
         } else if (wasReady && latest.leader() instanceof ApiAnswer.Ok) {
             changes.info("not ready: the agent knows no leader any more");
         } else if (wasReady) {
             changes.info("not ready: the agent can't be asked for its leader: " + problem.get());
         }
-    }
-
-    /// See [RestoreWait#announce].
-    boolean announceRestore() {
-        return restore.announce();
     }
 
     /// Thread-safe.
@@ -135,17 +120,6 @@ final class ReadinessPoll {
     /// leader's log yet.
     private boolean hasChangedLeader(AgentObservation seen) {
         return agent.profile().comparesLogs() && !agent.client().leader().equals(seen.leader());
-    }
-
-    /// Whether this is a client whose cluster has a restore pending. A ready client that has got an answer needn't ask
-    /// again: it can't get into a new cluster without first losing its leader.
-    private boolean isClientBeforeRestore(boolean wasReady) {
-        boolean hasAnswer = wasReady && restoreLookup != RestoreService.Lookup.TOKEN_UNKNOWN;
-        if (hasAnswer || agent.profile().role() != AgentRole.CLIENT) {
-            return false;
-        }
-        restoreLookup = new RestoreService(agent.client()).find(wasReady ? Duration.ZERO : RestoreService.DELAY);
-        return restoreLookup == RestoreService.Lookup.REGISTERED;
     }
 
     /// Consul logs each failed read as an error, so an unreachable leader is tried less and less often. A skipped poll

@@ -166,21 +166,6 @@ final class HostileNamesProcessIT {
         assertEquals(name, Json.parse(line.out.toString()).at("/servers/0/zone").asText());
     }
 
-    @Test
-    void readyPrintsTheLeadersNoteAsOneLine() {
-        agent.keys.put("/v1/health/service/consul-restore", "[{\"Address\": \"127.0.0.1\"}]");
-        for (String note : HostileNames.all().toList()) {
-            ObjectNode entry = Json.newObject().put("Address", agent.ip);
-            entry.putArray("Checks")
-                    .addObject()
-                    .put("CheckID", "consul-snapshot")
-                    .put("Notes", note);
-            agent.keys.put("/v1/health/service/consul-snapshot", "[" + entry + "]");
-
-            assertEquals(1, run("ready").lines().count());
-        }
-    }
-
     private void beginMaintenance(String id) {
         ObjectNode checks = Json.newObject();
         checks.putObject("check")

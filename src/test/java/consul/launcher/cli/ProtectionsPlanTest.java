@@ -57,7 +57,9 @@ final class ProtectionsPlanTest {
             RESTORE    | TAG STORE                                        | on: auto
             RESTORE    | STORE                                            | off: it can't work without TAG_KEY
             RESTORE    | STORE CONSUL_SNAPSHOT_RESTORE=auto               | not working: it can't work without TAG_KEY
-            RESTORE    | STORE CONSUL_SNAPSHOT_RESTORE=advise             | on: advise
+            RESTORE    | STORE CONSUL_SNAPSHOT_RESTORE=advise             | not working: it can't work without TAG_KEY
+            RESTORE    | TAG STORE CONSUL_SNAPSHOT_RESTORE=advise         | on: advise
+            RESTORE    | TAG STORE CONSUL_SNAPSHOT_OVERWRITE=true         | on: auto
             RESTORE    | CONSUL_SNAPSHOT_RESTORE=off                      | off: CONSUL_SNAPSHOT_RESTORE=off
             RESTORE    | CONSUL_SNAPSHOT_RESTORE=auto                     | not working: CONSUL_SNAPSHOT_URL is not set
             RESTORE    | TAG STORE CONSUL_SNAPSHOT_RESTORE=yes            | not working: CONSUL_SNAPSHOT_RESTORE

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.DefaultTokens;
@@ -15,7 +16,6 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
-import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;

@@ -134,9 +134,9 @@ final class PollLoopTest extends WithWatch {
     }
 
     @Test
-    void forgetsItsAdviceToRestoreOnceAnotherServerLeads() throws IOException {
+    void forgetsItsLastRoundOnceAnotherServerLeads() throws IOException {
         var files = new LauncherFiles(directory);
-        files.write(LauncherFiles.SNAPSHOT_REPORT, "soon\nBy hand: consul-launcher snapshot restore latest\n");
+        files.write(LauncherFiles.SNAPSHOT_REPORT, "soon\nthe store is full\n");
         features = Set.of(ApiFeature.SNAPSHOTS);
         duties.add(Duty.SNAPSHOT);
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ApiAnswer;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
@@ -83,17 +82,6 @@ final class QuietPollsTest extends WithWatch {
         awaitPolls(2);
 
         assertEquals(reads, asked(LEADER_READ));
-    }
-
-    @Test
-    void doesNotCallAClusterNewThatANewServerJoins() {
-        awaitsRestore = true;
-        agent.keys.put(StateClient.CLUSTER_ID, "old");
-
-        watch(AgentRole.SERVER);
-        awaitLog("ready: the agent knows a leader");
-
-        assertFalse(log.has("this cluster is new"), log::toString);
     }
 
     private void pollFortyTimes(AgentRole role) {

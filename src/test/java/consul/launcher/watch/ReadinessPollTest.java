@@ -4,7 +4,6 @@ import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.common.protocol.Duty;
@@ -12,9 +11,7 @@ import consul.launcher.common.protocol.Need;
 import consul.launcher.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReadinessPollTest extends WithWatch {
@@ -51,46 +48,10 @@ final class ReadinessPollTest extends WithWatch {
     }
 
     @Test
-    void isNotReadyBeforeANewClusterIsSettled() throws IOException {
-        NewServerMark mark = new NewServerMark(directory);
-        mark.write(now);
-        awaitsRestore = true;
-        agent.keys.put(StateClient.NEW_CLUSTER_ID, "new");
+    void aNewServerIsReadyWithItsFirstLeader() throws IOException {
+        new NewServerMark(directory).write(now);
+
         watch(AgentRole.SERVER);
-        awaitPolls(1);
-        pass(Duration.ofMinutes(10));
-        awaitPolls(1);
-        assertTrue(Files.notExists(ready()));
-
-        agent.keys.put(StateClient.CLUSTER_ID, "lost");
-
-        Eventually.until("the file", () -> Files.exists(ready()));
-        assertEquals(Optional.empty(), mark.read());
-    }
-
-    @Test
-    void givesEachLeaderHalfAMinuteToBeginARestore() {
-        awaitsRestore = true;
-        watch(AgentRole.SERVER);
-        awaitPolls(1);
-        agent.leader = "";
-        awaitPolls(2);
-        pass(Duration.ofMinutes(1));
-
-        agent.leader = "10.0.0.3:8300";
-        awaitPolls(2);
-
-        assertTrue(Files.notExists(ready()));
-    }
-
-    @Test
-    void isReadyAfterHalfAMinuteIfNobodyBeginsARestore() {
-        awaitsRestore = true;
-        watch(AgentRole.SERVER);
-        awaitPolls(1);
-        assertTrue(Files.notExists(ready()));
-
-        pass(Duration.ofSeconds(31));
 
         Eventually.until("the file", () -> Files.exists(ready()));
     }

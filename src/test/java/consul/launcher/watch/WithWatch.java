@@ -73,8 +73,6 @@ abstract class WithWatch {
     Set<ApiFeature> features = Set.of();
     List<String> arguments = List.of();
 
-    boolean awaitsRestore;
-
     AgentControl control = new AgentControl() {
         @Override
         public void pause() {
@@ -177,9 +175,8 @@ abstract class WithWatch {
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                         directory),
-                new WatchedAgent.ServerStart(/* isNewNode= */ false, /* defersBootstrap= */ false, awaitsRestore),
+                new WatchedAgent.ServerStart(/* isNewNode= */ false, /* defersBootstrap= */ false),
                 (_, _) -> {},
-                /* isFargate= */ false,
                 () -> now);
     }
 

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
-import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.variable.Variable;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +34,6 @@ public record AclClient(ConsulClient agent) {
 
         public boolean isManaged() {
             return description.equals(DESCRIPTION);
-        }
-
-        private boolean isAddedByUser() {
-            return !isManaged() && !id.startsWith(SecuritySettings.RESERVED_IDS);
         }
 
         private static Entry of(JsonNode json, String idField) throws JsonException {
@@ -104,10 +99,6 @@ public record AclClient(ConsulClient agent) {
         return agent.transport().list(get("/v1/acl/policies").needing(ACL_READ), json -> Entry.of(json, "ID"));
     }
 
-    private ApiAnswer<List<Entry>> tokens() {
-        return agent.transport().list(get("/v1/acl/tokens").needing(ACL_READ), json -> Entry.of(json, "AccessorID"));
-    }
-
     public ApiAnswer<String> rules(Entry policy) {
         ApiRequest request = get("/v1/acl/policy/" + policy.id()).needing(ACL_READ);
         return agent.transport().json(request, json -> json.path("Rules").asText());
@@ -130,26 +121,5 @@ public record AclClient(ConsulClient agent) {
         body.put("Description", DESCRIPTION);
         ApiRequest request = put(path).needing(AclRule.ACL_WRITE).withBody(body.toString());
         return agent.change(request, json -> Json.text(json, idField));
-    }
-
-    /// The policies and tokens that users have added to the cluster, as `policy NAME` and `token ACCESSOR_ID`.
-    public ApiAnswer<List<String>> addedByUsers() {
-        return policies().then(policies -> tokens().map(tokens -> addedByUsers(policies, tokens)));
-    }
-
-    /// The local tokens of this datacenter, as `token ACCESSOR_ID`.
-    public ApiAnswer<List<String>> localTokens() {
-        return tokens().map(tokens -> tokens.stream()
-                .filter(Entry::isLocal)
-                .map(token -> "token " + token.id())
-                .toList());
-    }
-
-    private static List<String> addedByUsers(List<Entry> policies, List<Entry> tokens) {
-        List<String> added = new ArrayList<>();
-        policies.stream().filter(Entry::isAddedByUser).forEach(policy -> added.add("policy " + policy.name()));
-        // One token doesn't count: every cluster with ACLs has an initial management token.
-        tokens.stream().filter(Entry::isAddedByUser).skip(1).forEach(token -> added.add("token " + token.id()));
-        return added;
     }
 }

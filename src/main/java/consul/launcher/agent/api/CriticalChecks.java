@@ -10,16 +10,12 @@ import consul.launcher.common.json.JsonException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import okhttp3.Response;
 
-/// An agent's health checks that keep services out of lookups, without those of the launcher's own services.
+/// An agent's health checks that keep services out of lookups, without those of the launcher's own service.
 ///
 /// @param isFiltered whether the agent says that ACLs hide some checks
 public record CriticalChecks(List<Check> checks, boolean isFiltered) {
-
-    /// These publish a state of the cluster, and nobody looks them up.
-    private static final Set<String> OF_LAUNCHER = Set.of(SnapshotService.SERVICE, RestoreService.SERVICE);
 
     /// @param serviceId an empty string for a check of the node, which counts for all its services
     /// @param output never to be shown: it has the check's URL, and whatever the application has answered
@@ -46,7 +42,8 @@ public record CriticalChecks(List<Check> checks, boolean isFiltered) {
         for (JsonNode json : Json.parse(Http.text(response, AgentTransport.MAX_DOCUMENT_BYTES))) {
             checks.add(new Check(Json.text(json, "CheckID"), Json.text(json, "ServiceID"), Json.text(json, "Output")));
         }
-        checks.removeIf(check -> OF_LAUNCHER.contains(check.serviceId()));
+        // That service publishes a state of the cluster, and nobody looks it up.
+        checks.removeIf(check -> check.serviceId().equals(SnapshotService.SERVICE));
         return new CriticalChecks(checks, Boolean.parseBoolean(response.header(CatalogClient.FILTERED)));
     }
 }

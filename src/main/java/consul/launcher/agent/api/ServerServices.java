@@ -3,7 +3,7 @@ package consul.launcher.agent.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-/// Reads the services that the servers' launchers register, such as `consul-restore`. Any application can register a
+/// Reads the services that the servers' launchers register, such as `consul-snapshot`. Any application can register a
 /// service of the same name at its client, so only entries at the address of a raft peer count.
 record ServerServices(ConsulClient agent) {
 

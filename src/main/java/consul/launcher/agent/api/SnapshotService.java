@@ -71,14 +71,13 @@ public final class SnapshotService {
 
     /// The latest due time that any server has registered; the epoch if there is none.
     public ApiAnswer<Instant> overdueAt() {
-        return dueTimes(agent)
+        return dueTimes()
                 .map(times -> times.stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH));
     }
 
     /// The due time of each server that has registered the service. It is the epoch until the cluster's first snapshot.
-    static ApiAnswer<List<Instant>> dueTimes(ConsulClient agent) {
-        return new TtlService(agent, SERVICE)
-                .inCatalog()
+    private ApiAnswer<List<Instant>> dueTimes() {
+        return service.inCatalog()
                 .map(entries -> entries.stream().map(SnapshotService::overdue).toList());
     }
 
@@ -101,7 +100,7 @@ public final class SnapshotService {
     }
 
     /// A service in stored data may have no due time.
-    static Instant overdue(JsonNode entry) {
+    private static Instant overdue(JsonNode entry) {
         try {
             return Instant.parse(entry.path("ServiceMeta").path(OVERDUE).asText());
         } catch (DateTimeException e) {

@@ -1,8 +1,6 @@
 package consul.launcher.agent.data;
 
 import consul.launcher.common.files.DirectoryListing;
-import consul.launcher.common.settings.RecoveryMode;
-import consul.launcher.common.settings.SnapshotSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +8,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The file `launcher/raft-empty-since`. It marks a server that started with an empty raft directory, until it is
-/// decided whether a snapshot is restored into its cluster.
+/// The file `launcher/raft-empty-since`. It marks a server that started with an empty raft directory, until it has
+/// joined a cluster.
 public record NewServerMark(Path data) {
 
     private static final String FILE = "launcher/raft-empty-since";
@@ -25,11 +23,6 @@ public record NewServerMark(Path data) {
         } catch (IOException e) {
             return Optional.empty();
         }
-    }
-
-    /// Whether the server's cluster is new, and may still be restored automatically.
-    public boolean awaitsRestore(SnapshotSettings settings) {
-        return settings.location().isPresent() && settings.restore() == RecoveryMode.AUTO && exists();
     }
 
     /// False if the file can't be read.

@@ -80,7 +80,7 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
         Readiness.problem(patient).ifPresent(reasons::add);
         if (seen.fault().isPresent()) {
             reasons.add(seen.fault().get().reason());
-        } else if (seen.awaitsRestore() || reasons.isEmpty()) {
+        } else if (reasons.isEmpty()) {
             Readiness.problem(seen).ifPresent(reasons::add);
         }
         if (reasons.isEmpty()) {
@@ -98,14 +98,13 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
         }
         return switch (condition) {
             case WORKING, WAITING, NO_SERVER, API_CLOSED, CLIENT_CLOSED, HUNG -> remedyOfObservation();
-            case LOCKED_OUT, CUT_OFF, VOTE_UNKNOWN -> condition.hint();
+            case LOCKED_OUT, CUT_OFF, VOTE_UNKNOWN, SERVERS_REPLACED, AWAITS_RESTORE -> condition.hint();
             case LOG_BEHIND ->
                 "wait while it catches up, unless a problem follows below; see " + Docs.runbook("stalled-voter");
             case LOG_DIVERGED -> "keep its data, and see \"An empty cluster\" in " + Docs.page("recovery.md");
             case NOT_VOTING -> ASK_AGAIN + "; if this lasts, see " + Docs.runbook("no-tolerance");
             case SURVIVING -> MissingVoters.REMEDY;
             case STUCK -> "if this lasts for two minutes, kill this container; see " + Docs.runbook("hung-leader");
-            case SERVERS_REPLACED -> "see " + Docs.runbook("waiting");
             case EXPIRED -> "see " + Docs.runbook("certificate");
         };
     }
@@ -118,8 +117,6 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
         if (!reachesLeader()) {
             return patient.hasLeader() ? IF_OUT_OF_REACH : IF_NO_LEADER;
         }
-        return seen.awaitsRestore()
-                ? ASK_AGAIN + "; if this lasts, run 'consul-launcher recovery status' on the leader"
-                : ASK_AGAIN;
+        return ASK_AGAIN;
     }
 }

@@ -24,6 +24,7 @@ import consul.launcher.host.process.RunningAgents;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.watch.catalog.CatalogProbe;
 import consul.launcher.watch.health.AgentCondition;
+import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.raftlog.RaftLogStallProbe;
 import consul.launcher.watch.status.ForeignServers;
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
 ///
 /// @param process the agent's, if it runs here
 /// @param beginFormation begins to look for why an agent has never had a leader
+/// @param awaitsRestore whether the report has named a pending restore as the reason why there is no leader
 /// @param ec2 has listed the instances with the servers' tag
 /// @param begunWrite see [WriteExam#begin]
 record AgentExam(
@@ -51,6 +53,7 @@ record AgentExam(
         Supplier<CertificateExpiry> certificates,
         Function<ConsulClient, AgentDiagnosis> diagnose,
         Function<ConsulClient, FormationExam> beginFormation,
+        boolean awaitsRestore,
         Ec2Exam ec2,
         ProtectionExam protections,
         CatalogExam catalog,
@@ -83,6 +86,12 @@ record AgentExam(
     }
 
     private void ask(ConsulClient agent, List<List<String>> agents) {
+        if (awaitsRestore && !AgentObservation.of(agent.leader()).hasLeader()) {
+            // Consul may be restarting, and with ACLs it denies most requests. The checks would blame the agent.
+            report.skipped("agent", "not checked until the restore has ended");
+            protections.recoveryIsUnknown(Protections.RECOVERY_IN_OUTAGE);
+            return;
+        }
         FormationExam formation = beginFormation.apply(agent);
         AgentDiagnosis diagnosis = diagnose.apply(agent);
         if (!diagnosis.answers()) {

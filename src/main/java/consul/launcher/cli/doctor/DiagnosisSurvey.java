@@ -1,9 +1,9 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.cli.health.AgentObserver;
+import consul.launcher.cli.health.RestoreSurvey;
 import consul.launcher.cli.health.SavedHealth;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.TargetAgent;
@@ -24,7 +24,8 @@ record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole ro
             patient = patient.withLeaderRead(agent.readFromLeader(AgentExam.TIMEOUT));
         }
         AgentObservation seen = asReadySees(agent, patient);
-        var probe = new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates(), List::of);
+        var restore = new RestoreSurvey(target, context.clock());
+        var probe = new ConditionProbe(role, agent, restore::read, target.certificates(), List::of);
         HealthCheck health = new SavedHealth(target).published().orElseGet(() -> check(probe, seen));
         AgentCondition condition = health.condition().state();
         if (role == AgentRole.CLIENT && !seen.hasLeader() && isUnexplained(condition)) {
@@ -43,7 +44,7 @@ record DiagnosisSurvey(LauncherContext context, TargetAgent target, AgentRole ro
         if (ReadyFile.of(context.settings(), context.clock()).isKept()) {
             return patient;
         }
-        return new AgentObserver(target, agent).take(patient.leader(), RestoreService.DELAY);
+        return new AgentObserver(target, agent).take(patient.leader());
     }
 
     private HealthCheck check(ConditionProbe probe, AgentObservation seen) {

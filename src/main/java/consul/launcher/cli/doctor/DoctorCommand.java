@@ -4,16 +4,17 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.health.FormationSurvey;
 import consul.launcher.cli.health.OutageSurvey;
+import consul.launcher.cli.health.RestoreSurvey;
 import consul.launcher.cli.snapshot.SnapshotAge;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
-import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.start.context.IdentityRule;
 import consul.launcher.start.context.LaunchException;
@@ -25,6 +26,7 @@ import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
 import consul.launcher.start.plan.LaunchPlanner;
 import consul.launcher.start.plan.PassedServers;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Observations;
 import consul.launcher.watch.protection.OwnInstance;
 import consul.launcher.watch.protection.ProtectionSetup;
@@ -82,7 +84,11 @@ public final class DoctorCommand {
     }
 
     private void checkEverything(List<String> words, Optional<WriteExam> write) {
-        if (words.isEmpty()) {
+        Optional<PendingRestore> restore =
+                words.isEmpty() ? new RestoreSurvey(target, context.clock()).find() : Optional.empty();
+        if (restore.isPresent()) {
+            report.problem("leader", FormationExam.ofWait(restore.get().line()));
+        } else if (words.isEmpty()) {
             new OutageSurvey(target).findMissingVoters().ifPresent(this::reportOutage);
         }
         // Each check must describe the same agent.
@@ -124,6 +130,7 @@ public final class DoctorCommand {
                         target::certificates,
                         new DiagnosisSurvey(context, target, role)::take,
                         this::beginFormation,
+                        restore.isPresent(),
                         ec2,
                         protections,
                         catalog,

@@ -77,8 +77,13 @@ final class FormationExam {
         if (line.isEmpty() || !agent.peers().equals(new ApiAnswer.Ok<>(List.of()))) {
             return Optional.empty();
         }
-        String[] parts = line.get().split(Pattern.quote(Decision.Blocked.NEXT), 2);
-        return Optional.of(new Problem(NO_LEADER + parts[0], parts.length == 2 ? parts[1] : AgentDiagnosis.ASK_AGAIN));
+        return Optional.of(ofWait(line.get()));
+    }
+
+    /// @param line of the [BootstrapReport]
+    static Problem ofWait(String line) {
+        String[] parts = line.split(Pattern.quote(Decision.Blocked.NEXT), 2);
+        return new Problem(NO_LEADER + parts[0], parts.length == 2 ? parts[1] : AgentDiagnosis.ASK_AGAIN);
     }
 
     private Optional<Problem> ofFormation(Optional<List<String>> otherTagged) {

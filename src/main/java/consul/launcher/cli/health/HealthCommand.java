@@ -1,7 +1,6 @@
 package consul.launcher.cli.health;
 
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.ConfiguredAgent;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -74,10 +73,10 @@ public final class HealthCommand implements Callable<Integer> {
         var configured = new ConfiguredAgent(context.settings().agent(), ExplicitSettings.of(arguments));
         try {
             ConsulClient agent = target.client(TIMEOUT);
-            AgentObservation seen = new AgentObserver(target, agent).take(RestoreService.DELAY);
+            AgentObservation seen = new AgentObserver(target, agent).take();
             AgentRole role = configured.role().orElse(AgentRole.CLIENT);
-            return new ConditionProbe(role, agent, context.settings().isFargate(), target.certificates(), List::of)
-                    .find(seen, before);
+            var restore = new RestoreSurvey(target, context.clock());
+            return new ConditionProbe(role, agent, restore::read, target.certificates(), List::of).find(seen, before);
         } catch (TlsException e) {
             return unasked(new LaunchException(LaunchException.FAILED, String.valueOf(e.getMessage())), before);
         } catch (LaunchException e) {

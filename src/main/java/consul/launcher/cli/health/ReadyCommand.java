@@ -2,7 +2,6 @@ package consul.launcher.cli.health;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.start.context.LaunchException;
@@ -11,6 +10,7 @@ import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.ReadyFile;
 import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.health.ConditionProbe;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.health.Readiness;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class ReadyCommand implements Callable<Integer> {
         if (!voter && ReadyFile.of(context.settings(), context.clock()).isKept()) {
             return 0;
         }
-        Optional<String> problem = problem(TargetAgent.apiSettings(context.settings()), RestoreService.DELAY);
+        Optional<String> problem = problem(TargetAgent.apiSettings(context.settings()));
         if (problem.isEmpty()) {
             return 0;
         }
@@ -52,27 +52,20 @@ public final class ReadyCommand implements Callable<Integer> {
     }
 
     /// Why the agent isn't ready; empty if it is. Each call searches for the agent, which may start while `wait` waits.
-    ///
-    /// @param tokenPatience see [RestoreService#find]
-    Optional<String> problem(ConsulApiSettings settings, Duration tokenPatience) {
+    Optional<String> problem(ConsulApiSettings settings) {
         TargetAgent target = TargetAgent.find(context);
         try {
             ConsulClient agent = target.client(settings, TIMEOUT);
-            AgentObservation seen = new AgentObserver(target, agent).take(tokenPatience);
-            if (seen.awaitsRestore()) {
-                return Optional.of(RestoreService.TEXT + ": " + stateOfRestore(agent));
+            AgentObservation seen = new AgentObserver(target, agent).take();
+            if (!seen.hasLeader()) {
+                Optional<PendingRestore> restore = new RestoreSurvey(target, context.clock()).read();
+                return restore.map(PendingRestore::line).or(() -> Readiness.problem(seen));
             }
             Optional<String> problem = Readiness.problem(seen);
             return voter ? problem.or(() -> problemOfVote(agent)) : problem;
         } catch (TlsException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static String stateOfRestore(ConsulClient agent) {
-        return new RestoreService(agent)
-                .findObstacle()
-                .orElse("if this lasts, run 'consul-launcher recovery status' on the leader");
     }
 
     private static Optional<String> problemOfVote(ConsulClient agent) {

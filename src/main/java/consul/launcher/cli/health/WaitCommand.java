@@ -30,10 +30,6 @@ public final class WaitCommand implements Callable<Integer> {
     /// The pause between two checks. It is short because a check costs the agent very little.
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /// How long a new cluster's leader gets to create the default token. Without that token, the agent can't see
-    /// whether a restore is pending.
-    private static final Duration TOKEN_PATIENCE = Duration.ofSeconds(10);
-
     private final LauncherContext context;
 
     @Option(
@@ -84,20 +80,26 @@ public final class WaitCommand implements Callable<Integer> {
         ConsulApiSettings settings = TargetAgent.apiSettings(context.settings());
         var deadline = new Deadline(timeout);
         var formation = new FormationWatch(context, deadline);
-        Optional<String> problem = ready.problem(settings, TOKEN_PATIENCE);
+        Optional<String> problem = ready.problem(settings);
         while (problem.isPresent()) {
             formation.poll();
             Duration left = deadline.left();
             if (!left.isPositive()) {
-                String cause =
-                        formation.latest().map(found -> ": " + found.line()).orElse("");
                 throw new LaunchException(
                         LaunchException.FAILED,
-                        "not ready after " + timeout.toSeconds() + " s: " + problem.get() + cause);
+                        "not ready after " + timeout.toSeconds() + " s: " + problem.get() + cause(formation));
             }
             sleep(left.compareTo(PAUSE) < 0 ? left : PAUSE);
-            problem = ready.problem(settings, TOKEN_PATIENCE);
+            problem = ready.problem(settings);
         }
+    }
+
+    /// A pending restore is the whole cause, and `ready` has named it.
+    private String cause(FormationWatch formation) {
+        if (new RestoreSurvey(TargetAgent.find(context), context.clock()).read().isPresent()) {
+            return "";
+        }
+        return formation.latest().map(found -> ": " + found.line()).orElse("");
     }
 
     private static void sleep(Duration time) {

@@ -5,6 +5,7 @@ import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.cli.health.FormationSurvey;
 import consul.launcher.cli.health.OutageSurvey;
 import consul.launcher.cli.health.OutageSurvey.Leader;
+import consul.launcher.cli.health.RestoreSurvey;
 import consul.launcher.cli.snapshot.SnapshotAge;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.cli.terminal.Terminal;
@@ -25,6 +26,7 @@ import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.formation.FormationFacts;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.FaultFile;
 import consul.launcher.watch.protection.ProtectionSetup;
 import consul.launcher.watch.status.MissingVoters;
@@ -69,6 +71,12 @@ final class RecoveryConsole {
         return inDataDirectory(() -> {
             var survey = new OutageSurvey(target);
             Leader leader = survey.leader();
+            Optional<PendingRestore> restore = new RestoreSurvey(target, context.clock()).read();
+            if (restore.isPresent() && leader != Leader.KNOWN) {
+                // The recovery's report would only add that no server has raft state.
+                context.printLaidOut(text.restore(restore.get()));
+                return print(status.directory(text::peersFile) + snapshots());
+            }
             Optional<ServerAnswers> outage = leader == Leader.NONE ? survey.answers() : Optional.empty();
             Optional<OutageReport> report = OutageReport.read(files);
             boolean isWatched = whyUnwatched().isEmpty();
@@ -238,7 +246,7 @@ final class RecoveryConsole {
         return true;
     }
 
-    /// The newest snapshot, and any problem of this server's last snapshot round, such as a blocked restore.
+    /// The newest snapshot, and any problem of this server's last snapshot round.
     private String snapshots() {
         ProtectionSetup agent = RunningSetup.orAssumed(target).agent();
         var age = new SnapshotAge(agent, files.data(), context.clock().instant());

@@ -12,6 +12,7 @@ import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationRule;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.status.MissingVoters;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,8 +32,7 @@ record RecoveryText(Terminal terminal) {
     private static final String NEVER_LED =
             "this cluster never had a leader, as far as gossip shows, so there is nothing to recover here";
 
-    /// The first lines while there is a leader. They speak only of the quorum, since a restore may still wait, and
-    /// no write is checked.
+    /// The first lines while there is a leader. They speak only of the quorum, since no write is checked.
     ///
     /// @param noReport the line that scripts match in a pipe. It names the setting if the launcher makes no plans
     String sound(String noReport, boolean makesPlans) {
@@ -78,6 +78,12 @@ record RecoveryText(Terminal terminal) {
             return Optional.of(noLeader(what, cause.map(Problem::remedy).orElse("run 'consul-launcher doctor'")));
         }
         return cause.map(found -> noLeader(found.what(), hasStep(report) ? STEP_BELOW : found.remedy()));
+    }
+
+    /// The first lines for a new server that waits for a restore.
+    String restore(PendingRestore restore) {
+        String[] parts = restore.line().split(Pattern.quote(Decision.Blocked.NEXT), 2);
+        return noLeader(parts[0], parts.length == 2 ? parts[1] : PendingRestore.WAIT);
     }
 
     private static boolean hasStep(Optional<OutageReport> report) {

@@ -4,7 +4,6 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.data.LauncherFiles;
@@ -125,7 +124,6 @@ final class StatusSurvey {
                 answers.members().toOptional().map(StatusSurvey::clients),
                 states,
                 settings.recovery().mode() != RecoveryMode.OFF && isServer,
-                settings.snapshot().restore() == RecoveryMode.AUTO,
                 setup.variablesWithoutEffect(),
                 hasFailed ? Optional.of(leader.describe()) : Optional.empty(),
                 Member.nameAt(leaderAddress, answers.knownMembers()),
@@ -168,15 +166,11 @@ final class StatusSurvey {
     }
 
     private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe, CompletableFuture<ApiAnswer<Voters>> pendingVoters) {
-        var pendingRestore = deadline.ask(() -> new ApiAnswer.Ok<>(probe.restore()));
         var pendingMinQuorum = deadline.ask(() -> new ApiAnswer.Ok<>(probe.excessMinQuorum()));
-        ApiAnswer<RestoreState> restore = pendingRestore.join();
         ApiAnswer<Optional<Integer>> tolerance = pendingVoters.join().map(Voters::failureTolerance);
         ApiAnswer<Optional<MinQuorum>> minQuorum = pendingMinQuorum.join();
-        noteIfLate(Question.RESTORE, restore.isLate());
         noteIfLate(Question.TOLERANCE, tolerance.isLate() || minQuorum.isLate());
         return probe.withLeader(
-                restore.toOptional().orElse(RestoreState.NONE),
                 tolerance.toOptional().orElse(Optional.empty()),
                 /* snapshotOverdue= */ Optional.empty(),
                 minQuorum.toOptional().orElse(Optional.empty()));

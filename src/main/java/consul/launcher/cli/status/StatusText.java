@@ -39,7 +39,9 @@ record StatusText(ClusterStatus status, List<String> certificateFaults, Terminal
     }
 
     private boolean showsOutage() {
-        return !terminal.isPipe() && status.hasLeader().equals(Optional.of(false));
+        boolean lacksLeader = status.hasLeader().equals(Optional.of(false))
+                || status.restore().isPresent();
+        return !terminal.isPipe() && lacksLeader;
     }
 
     private String servers() {

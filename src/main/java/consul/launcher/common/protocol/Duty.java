@@ -20,7 +20,7 @@ public enum Duty {
     /// Bootstraps a new cluster, learns the servers' instances, and recovers a lost quorum. One step may copy the raft
     /// directory.
     QUORUM(Duration.ofMinutes(25)),
-    /// Restores a lost cluster, and takes snapshots. One step may transfer gigabytes.
+    /// Takes snapshots. One step may transfer gigabytes.
     SNAPSHOT(Duration.ofHours(2));
 
     private final Duration limit;

@@ -40,7 +40,7 @@ public record SecuritySettings(Environment environment) {
             Variables.CONSUL_ACL_DEFAULT_TOKEN);
 
     /// The prefix of the ids that Consul keeps for its built-in policies and tokens.
-    public static final String RESERVED_IDS = "00000000-0000-0000-0000-0000000000";
+    private static final String RESERVED_IDS = "00000000-0000-0000-0000-0000000000";
 
     private static final String UUID_FORM = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
     private static final String NEW_TOKEN = "generate one with: uuidgen";

@@ -16,10 +16,8 @@ import java.util.regex.Pattern;
 /// @param location empty if no snapshots are taken
 /// @param interval time between two snapshots
 /// @param retain how many are kept; 0 keeps all
-/// @param restore whether a new cluster without any state restores the newest snapshot
-/// @param overwrite whether an automatic restore replaces what was written to the new cluster, after saving it
-public record SnapshotSettings(
-        Optional<Location> location, Duration interval, int retain, RecoveryMode restore, boolean overwrite) {
+/// @param restore whether new servers restore a lost cluster's snapshot before their first election
+public record SnapshotSettings(Optional<Location> location, Duration interval, int retain, RecoveryMode restore) {
 
     /// A place for snapshots. Printed as its URL.
     public sealed interface Location {
@@ -52,8 +50,7 @@ public record SnapshotSettings(
                 readLocation(environment),
                 environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_INTERVAL),
                 environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RETAIN, 0),
-                environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RESTORE, RecoveryMode.ADVISE),
-                environment.valueOrDefault(Variables.CONSUL_SNAPSHOT_OVERWRITE));
+                environment.valueOrSafe(Variables.CONSUL_SNAPSHOT_RESTORE, RecoveryMode.ADVISE));
     }
 
     /// When the next snapshot is overdue, given the time of the newest one. The limit allows for one failed round.

@@ -410,12 +410,6 @@ public final class Variables {
             .ifWrong("no snapshot is restored automatically")
             .addTo(ALL);
 
-    public static final Variable<Boolean> CONSUL_SNAPSHOT_OVERWRITE = declare(
-                    "CONSUL_SNAPSHOT_OVERWRITE", ValueTypes.BOOLEAN, Part.SNAPSHOT)
-            .byDefault("false")
-            .ifWrong("no restore replaces what was written")
-            .addTo(ALL);
-
     public static final Variable<URI> AWS_ENDPOINT_URL_S3 = declare(
                     "AWS_ENDPOINT_URL_S3", ValueTypes.URL, Part.SNAPSHOT)
             .remedy(ENDPOINT_REMEDY)

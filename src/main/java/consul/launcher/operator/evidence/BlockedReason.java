@@ -77,8 +77,9 @@ public enum BlockedReason implements Obstacle {
             "terminate {}: their logs are behind the best one, so nothing is lost with them"),
     NO_SURVIVOR(
             "nobody holds raft state",
-            "wait for BOOTSTRAP_EXPECT servers, which bootstrap a new cluster; if one was lost, then restore its latest"
-                    + " snapshot"),
+            "wait for BOOTSTRAP_EXPECT servers, which restore a lost cluster or bootstrap a new one. If a restore is"
+                    + " blocked, take the step that it names. Only if they elect a leader without the lost data,"
+                    + " restore the latest snapshot by hand"),
     STOP_FAILED(
             "Consul was not stopped, nothing was changed",
             "fix the cause, or recover by hand (" + Docs.page("recovery.md") + "); it is tried again. {}"),

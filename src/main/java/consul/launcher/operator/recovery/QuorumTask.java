@@ -1,5 +1,6 @@
 package consul.launcher.operator.recovery;
 
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
@@ -8,7 +9,6 @@ import consul.launcher.common.protocol.Next;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.operator.blockers.RecoveryBlockersLog;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
-import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.operator.bootstrap.BootstrapWatch;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;

@@ -14,19 +14,6 @@ public record ConfigReplication(ConsulClient agent, Log log) {
     private static final String OUTDATED = "config entries and intentions that the primary datacenter has changed since"
             + " the snapshot stay outdated here: restart this datacenter's servers, one at a time";
 
-    /// For a new cluster, in which no other server has been the leader yet.
-    public void restartByNewLeader() {
-        if (!isSecondary()) {
-            return;
-        }
-        if (agent.transferLeader() instanceof ApiAnswer.Ok(Boolean success) && success) {
-            log.info("leadership handed over, so that config entries are replicated from the primary datacenter again");
-        } else {
-            log.warn(OUTDATED);
-        }
-    }
-
-    /// For a cluster in which any server may have been the leader.
     public void adviseRestart() {
         if (isSecondary()) {
             log.warn(OUTDATED);

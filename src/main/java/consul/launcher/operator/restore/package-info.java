@@ -1,4 +1,4 @@
-/// Restores a lost cluster's snapshot into a new cluster. Start reading at [LostClusterRestore].
+/// What a restore of a snapshot needs. Start reading at [PreparedSnapshot].
 @NullMarked
 package consul.launcher.operator.restore;
 

@@ -1,22 +1,14 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.agent.api.SnapshotService;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.log.Log;
-import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
-import consul.launcher.operator.restore.ConfigReplication;
-import consul.launcher.operator.restore.ConsulNewCluster;
-import consul.launcher.operator.restore.LostClusterRestore;
-import consul.launcher.operator.restore.NewCluster;
 import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.snapshot.SnapshotPolicy;
@@ -33,9 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One round of the snapshot schedule, on the leader. It decides whether a snapshot is restored into a new cluster,
-/// carries out what the [SnapshotPolicy] decides, and renews the service `consul-snapshot`, which shows the newest
-/// snapshot's age.
+/// One round of the snapshot schedule, on the leader. It takes the store, carries out what the [SnapshotPolicy]
+/// decides, and renews the service `consul-snapshot`, which shows the newest snapshot's age.
 ///
 /// @param clock the system's, since its times are compared with those of other machines
 public record SnapshotRound(
@@ -65,30 +56,9 @@ public record SnapshotRound(
         TERMINATION
     }
 
-    SnapshotReport run(Occasion occasion) throws IOException, InterruptedException {
+    SnapshotReport run(Occasion occasion) throws IOException {
         AgentReport self = ConsulAnswers.value(observer.agents().self(), "who it is");
-        NewCluster cluster = new ConsulNewCluster(agent, files, observer.instanceId(), observer.clock());
-        LostClusterRestore.Result restore = decideRestore(cluster, self);
-        if (!restore.decided()) {
-            return reportPending(restore.text());
-        }
-        if (restore.restored()) {
-            log.info(restore.text());
-        } else if (!restore.text().isEmpty()) {
-            log.warn(restore.text());
-        }
-
-        try {
-            return saveIfDue(occasion, self.agent().datacenter());
-        } finally {
-            // Last, since it may end this server's leadership.
-            if (restore.restored()) {
-                new ConfigReplication(agent, log).restartByNewLeader();
-            }
-        }
-    }
-
-    private SnapshotReport saveIfDue(Occasion occasion, String datacenter) throws IOException {
+        String datacenter = self.agent().datacenter();
         List<StoredSnapshot> stored = store.list();
         ownership().take(stored);
         if (occasion == Occasion.TERMINATION) {
@@ -98,41 +68,10 @@ public record SnapshotRound(
         return current.isPresent() ? publish(current.get()) : save(stored, datacenter);
     }
 
-    /// Gives a cluster without an id its own, or the id and state of a lost cluster.
-    private LostClusterRestore.Result decideRestore(NewCluster cluster, AgentReport self)
-            throws IOException, InterruptedException {
-        if (cluster.id().isPresent()) {
-            return LostClusterRestore.Result.done("");
-        }
-        String newClusterId = cluster.newClusterId();
-        boolean beganEmpty = self.agent().meta().containsKey(AgentSelf.EMPTY_SINCE);
-        boolean mayRestore = beganEmpty && settings.snapshot().restore() != RecoveryMode.OFF;
-        if (mayRestore && !ownership().namesThisCluster()) {
-            return new LostClusterRestore(settings, observer, cluster, store, Thread::sleep, clock, log).run();
-        }
-        cluster.assignId(newClusterId);
-        return LostClusterRestore.Result.done("");
-    }
-
-    /// An automatic restore is tried again soon. In mode `advise` the advice is repeated after an interval.
-    private SnapshotReport reportPending(String text) {
-        var _ = new StateClient(agent)
-                .create(StateClient.RESTORE_WAITS, clock.instant().toString());
-        var service = new SnapshotService(agent, clock);
-        if (settings.snapshot().restore() == RecoveryMode.AUTO) {
-            var _ = service.showFailure(text);
-            return SnapshotReport.failed(text);
-        }
-        var _ = service.show(Instant.EPOCH, text);
-        return new SnapshotReport(Optional.of(clock.instant().plus(interval())), text);
-    }
-
     /// Takes a snapshot, and deletes the expired ones.
     ///
     /// @param stored those in the store so far, the newest first
     private SnapshotReport save(List<StoredSnapshot> stored, String datacenter) throws IOException {
-        // If the snapshot contained the service `consul-restore`, clients would wait for it after a restore.
-        var _ = new RestoreService(agent).deregister();
         try (ScratchDirectory scratch = ScratchDirectory.create(settings.environment())) {
             int retain = settings.snapshot().retain();
             SnapshotSaver saver = new SnapshotSaver(agent, store, retain, scratch.path(), clock, (_, _) -> {});

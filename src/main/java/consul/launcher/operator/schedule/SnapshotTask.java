@@ -3,9 +3,7 @@ package consul.launcher.operator.schedule;
 import static consul.launcher.common.protocol.Prerequisite.SNAPSHOT_ROUND;
 
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.api.SnapshotService;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.log.ResourceLimits;
@@ -21,7 +19,6 @@ import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -33,19 +30,13 @@ public final class SnapshotTask implements Task {
     /// The note of how many rounds have failed to save since the last one without trouble.
     private static final String FAILED_SAVES = "failedSaves";
 
-    /// The note of when the advice to restore is repeated, in seconds since the epoch.
-    private static final String ADVISED_UNTIL = "advisedUntil";
-
-    /// How soon a manual restore is noticed.
-    private static final Duration RESTORE_CHECK_INTERVAL = Duration.ofSeconds(30);
-
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY_PAUSE = Duration.ofMinutes(1);
 
     /// How often a save that keeps failing is tried in the end.
     private static final int SAVES_PER_INTERVAL = 4;
 
-    /// @param hasFailed false for a round that waits for a restore, although its report has a trouble
+    /// @param hasFailed false if only the snapshot's age can't be shown, although the report then has a trouble
     private record Outcome(SnapshotReport report, boolean hasFailed, boolean isFailedSave) {}
 
     private final Settings settings;
@@ -78,10 +69,6 @@ public final class SnapshotTask implements Task {
     }
 
     private Next followSchedule(Step step) {
-        if (isAdviceCurrent(step) && waitsForRestore()) {
-            return new Next.After(RESTORE_CHECK_INTERVAL);
-        }
-        step.remember(ADVISED_UNTIL, 0);
         Outcome outcome = runRound(Occasion.SCHEDULE);
         SnapshotReport report = outcome.report();
         publish(report, step);
@@ -93,13 +80,7 @@ public final class SnapshotTask implements Task {
         if (report.next().isEmpty()) {
             return new Next.Retry();
         }
-        Instant next = report.next().get();
-        Duration pause = Duration.between(clock.instant(), next);
-        if (!report.trouble().isEmpty() && new StateClient(agent).lacksClusterId()) {
-            step.remember(ADVISED_UNTIL, next.getEpochSecond());
-            return new Next.After(Collections.min(List.of(pause, RESTORE_CHECK_INTERVAL)));
-        }
-        return new Next.After(pause);
+        return new Next.After(Duration.between(clock.instant(), report.next().get()));
     }
 
     private void publish(SnapshotReport report, Step step) {
@@ -110,16 +91,6 @@ public final class SnapshotTask implements Task {
         } else {
             step.warn(report.trouble(), report.trouble());
         }
-    }
-
-    /// Each advice downloads a snapshot, so between two of them the task only checks that the restore still waits.
-    private boolean isAdviceCurrent(Step step) {
-        long until = step.recall(ADVISED_UNTIL, Long.class).orElse(0L);
-        return step.call().earlierCalls() > 0 && clock.instant().getEpochSecond() < until;
-    }
-
-    private boolean waitsForRestore() {
-        return RestoreState.read(agent) == RestoreState.WAITING;
     }
 
     /// Each attempt costs the leader a snapshot, so the pauses grow beyond those of a [Next.Retry].
@@ -143,9 +114,6 @@ public final class SnapshotTask implements Task {
         } catch (IOException e) {
             return new Outcome(
                     showFailure(String.valueOf(e.getMessage())), true, e instanceof SnapshotRound.FailedSave);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new Outcome(SnapshotReport.failed("the restore was interrupted"), true, false);
         } catch (RuntimeException | Error e) {
             return new Outcome(showFailure(ResourceLimits.explain(e, "taking a snapshot")), true, false);
         }

@@ -1,4 +1,4 @@
-/// Runs the leader's rounds, each of which may restore or save a snapshot. Start reading at [SnapshotRound].
+/// Runs the leader's rounds, each of which may save a snapshot. Start reading at [SnapshotRound].
 @NullMarked
 package consul.launcher.operator.schedule;
 

@@ -72,16 +72,6 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     }
 
     @Override
-    public void putAside(String name, Path archive) throws SnapshotException {
-        Path file = directory.resolve(name);
-        try (Source in = Okio.source(archive)) {
-            write(file, in, "");
-        } catch (IOException e) {
-            throw failure("write", file, e);
-        }
-    }
-
-    @Override
     public void copy(String name, Path to) throws SnapshotException {
         Path file = directory.resolve(name);
         try (OutputStream out = Files.newOutputStream(to)) {

@@ -39,11 +39,6 @@ final class S3SnapshotStore implements SnapshotStore {
         return new StoredSnapshot(name, upload(name.toString(), archive));
     }
 
-    @Override
-    public void putAside(String name, Path archive) throws SnapshotException {
-        upload(name, archive);
-    }
-
     /// Returns the archive's size.
     private long upload(String name, Path archive) throws SnapshotException {
         try {

@@ -85,11 +85,7 @@ public interface SnapshotStore {
     /// Adds a snapshot. It appears as a whole or not at all.
     StoredSnapshot put(SnapshotName name, Path archive) throws SnapshotException;
 
-    /// Adds an archive, and replaces an earlier one of the same name. The name is not a [SnapshotName], so the archive
-    /// is neither listed nor deleted.
-    void putAside(String name, Path archive) throws SnapshotException;
-
-    /// Copies a snapshot, or an archive that was put aside, to a file.
+    /// Copies a snapshot, or another archive in the store, to a file.
     void copy(String name, Path to) throws SnapshotException;
 
     /// Copies a snapshot to a file, and verifies it there.

@@ -10,7 +10,6 @@ import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.LeaveSignals;
 import consul.launcher.agent.data.LauncherFiles;
-import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.log.Log;
@@ -135,8 +134,7 @@ final class AgentWatchFactory {
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 notices(identity),
                 settings.environment().valueOrDefault(Variables.TMPDIR));
-        boolean awaitsRestore = role == AgentRole.SERVER && new NewServerMark(data).awaitsRestore(settings.snapshot());
-        var serverStart = new WatchedAgent.ServerStart(isNewNode, plan.defersBootstrap(), awaitsRestore);
+        var serverStart = new WatchedAgent.ServerStart(isNewNode, plan.defersBootstrap());
         return new WatchedAgent(
                 profile,
                 client,
@@ -146,7 +144,6 @@ final class AgentWatchFactory {
                 stopping,
                 serverStart,
                 certificateWait(explicit, clock),
-                settings.isFargate(),
                 clock);
     }
 

@@ -34,7 +34,6 @@ public record WatchedAgent(
         Stopping stopping,
         ServerStart serverStart,
         ClientRestarts.StartPoll startPoll,
-        boolean isFargate,
         InstantSource clock) {
 
     /// The ways to act on Consul and its cluster.
@@ -70,6 +69,5 @@ public record WatchedAgent(
 
     /// @param isNewNode whether the server started without data, and gets a random node id
     /// @param defersBootstrap whether the server was started so that it can join a cluster, but not bootstrap one
-    /// @param awaitsRestore whether the server is new, and a snapshot may still be restored into its cluster
-    public record ServerStart(boolean isNewNode, boolean defersBootstrap, boolean awaitsRestore) {}
+    public record ServerStart(boolean isNewNode, boolean defersBootstrap) {}
 }

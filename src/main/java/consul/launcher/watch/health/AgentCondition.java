@@ -4,7 +4,7 @@ import consul.launcher.agent.api.AclRule;
 
 /// The result of one check of the local agent, as far as the container's health check depends on it.
 public enum AgentCondition {
-    /// The agent is ready, or only waits for a restore. A server has also been seen to vote.
+    /// The agent is ready. A server has also been seen to vote.
     WORKING("the agent works"),
 
     /// This happens with a full or slow disk, with a sealed log store, and while a new server receives the cluster's
@@ -24,6 +24,9 @@ public enum AgentCondition {
     /// The server has raft data, and too few voters are left to elect a leader.
     SURVIVING("this server holds data of a cluster that has lost its quorum"),
 
+    /// A new server has a [PendingRestore]. Its replacement would only wait for the same.
+    AWAITS_RESTORE("this server waits for the restore of a lost cluster", "see 'consul-launcher recovery status'"),
+
     /// The server has raft data and reaches too few voters, but those may have elected a leader without it.
     CUT_OFF(
             "this server can't reach the other voters, though EC2 says that their instances run",
@@ -42,11 +45,10 @@ public enum AgentCondition {
             "the agent is locked out of its cluster",
             "check its certificate, its gossip key and the ports 8300 and 8301"),
 
-    /// A client is locked out, and all servers were lost: the new cluster has a certificate authority of its own.
+    /// A client is locked out: all servers were lost, and the new ones have started without a snapshot.
     SERVERS_REPLACED(
-            "all servers were replaced, and the new cluster refuses this client's certificate until a snapshot"
-                    + " is restored",
-            "see \"Waiting\" in the runbook"),
+            "all servers were replaced by a cluster with another certificate authority",
+            "restore the lost cluster's snapshot, or restart this client"),
 
     /// An agent that has worked is locked out. After a restart it wouldn't even serve its own instance.
     EXPIRED("the agent is locked out of its cluster, and a certificate has expired", "see 'consul-launcher doctor'"),

@@ -11,13 +11,11 @@ import java.util.Optional;
 ///
 /// @param leader the leader's raft address; an empty string if the agent knows no leader
 /// @param isAnotherAgent whether the agent that answers isn't the one that the launcher has started
-/// @param awaitsRestore whether the cluster is new, and a snapshot may still be restored into it
 /// @param fault why the launcher holds the agent back although it may answer, such as a raft log that is behind
 /// @param leaderRead the answer to a read that the agent must forward to the leader; empty if none was made
 public record AgentObservation(
         ApiAnswer<String> leader,
         boolean isAnotherAgent,
-        boolean awaitsRestore,
         Optional<AgentCondition> fault,
         Optional<ApiAnswer<String>> leaderRead) {
 
@@ -25,23 +23,19 @@ public record AgentObservation(
     public static final AgentObservation NONE = of(new ApiAnswer.Unreachable<>("not asked yet", false));
 
     public static AgentObservation of(ApiAnswer<String> leader) {
-        return new AgentObservation(leader, false, false, Optional.empty(), Optional.empty());
+        return new AgentObservation(leader, false, Optional.empty(), Optional.empty());
     }
 
     public AgentObservation withAnotherAgent(boolean answers) {
-        return new AgentObservation(leader, answers, awaitsRestore, fault, leaderRead);
-    }
-
-    public AgentObservation withRestorePending(boolean isPending) {
-        return new AgentObservation(leader, isAnotherAgent, isPending, fault, leaderRead);
+        return new AgentObservation(leader, answers, fault, leaderRead);
     }
 
     public AgentObservation withFault(Optional<AgentCondition> found) {
-        return new AgentObservation(leader, isAnotherAgent, awaitsRestore, found, leaderRead);
+        return new AgentObservation(leader, isAnotherAgent, found, leaderRead);
     }
 
     public AgentObservation withLeaderRead(ApiAnswer<String> answer) {
-        return new AgentObservation(leader, isAnotherAgent, awaitsRestore, fault, Optional.of(answer));
+        return new AgentObservation(leader, isAnotherAgent, fault, Optional.of(answer));
     }
 
     public boolean hasLeader() {

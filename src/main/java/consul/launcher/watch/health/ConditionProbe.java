@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 /// Finds the [AgentCondition] for an [AgentObservation]. To find out why an agent isn't ready, it asks the agent again
 /// with a longer timeout. For a server without a leader, it also asks the other voters.
 ///
-/// @param isFargate whether a client is the sidecar of an application, which may start as soon as the client is healthy
+/// @param restore called only for a server that names no leader
 /// @param runningHosts the addresses of the servers' instances that are known to run, and not known to have failed.
 ///     Called only for a server that hasn't passed the health check yet, and reaches too few voters
 public record ConditionProbe(
         AgentRole role,
         ConsulClient agent,
-        boolean isFargate,
+        Supplier<Optional<PendingRestore>> restore,
         CertificateExpiry certificates,
         Supplier<List<String>> runningHosts) {
 
@@ -68,14 +68,11 @@ public record ConditionProbe(
         if (seen.hasLeader() && seen.fault().isPresent()) {
             return seen.fault().get();
         }
-        if (seen.awaitsRestore() && role == AgentRole.CLIENT && isFargate) {
-            return AgentCondition.WAITING;
-        }
-        if (Readiness.works(seen)) {
+        if (Readiness.isReady(seen)) {
             return admitted || role != AgentRole.SERVER ? AgentCondition.WORKING : vote();
         }
         return switch (agent.liveness(LIVENESS_TIMEOUT)) {
-            case CLOSED -> role == AgentRole.CLIENT ? AgentCondition.CLIENT_CLOSED : AgentCondition.API_CLOSED;
+            case CLOSED -> role == AgentRole.CLIENT ? AgentCondition.CLIENT_CLOSED : ofClosedAgent();
             case SILENT -> AgentCondition.HUNG;
             case UNKNOWN -> AgentCondition.WAITING;
             case ALIVE -> role == AgentRole.SERVER ? ofUnreadyServer(admitted) : ofUnreadyClient(admitted);
@@ -123,9 +120,18 @@ public record ConditionProbe(
         return agent.self() instanceof ApiAnswer.Ok(AgentSelf self) && !self.isVoter();
     }
 
+    private AgentCondition ofClosedAgent() {
+        boolean loadsSnapshot = role == AgentRole.SERVER
+                && restore.get().filter(PendingRestore::isUnderWay).isPresent();
+        return loadsSnapshot ? AgentCondition.AWAITS_RESTORE : AgentCondition.API_CLOSED;
+    }
+
     private AgentCondition ofUnreadyServer(boolean admitted) {
         if (!(agent.leader() instanceof ApiAnswer.Ok(String leader))) {
             return AgentCondition.WAITING;
+        }
+        if (leader.isEmpty() && restore.get().isPresent()) {
+            return AgentCondition.AWAITS_RESTORE;
         }
         if (leader.isEmpty()) {
             return new VoterSurvey(agent, admitted ? List::of : runningHosts).condition();

@@ -35,7 +35,7 @@ public record HealthCheck(boolean admitted, Timed<AgentCondition> condition) {
     private static boolean admits(Timed<AgentCondition> condition, Instant now) {
         return switch (condition.state()) {
             case WORKING -> true;
-            case VOTE_UNKNOWN, SURVIVING -> condition.hasLasted(CONFIRMATION, now);
+            case VOTE_UNKNOWN, SURVIVING, AWAITS_RESTORE -> condition.hasLasted(CONFIRMATION, now);
             case LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, WAITING, LOCKED_OUT, API_CLOSED, HUNG -> false;
             case CUT_OFF, SERVERS_REPLACED, CLIENT_CLOSED, STUCK, NO_SERVER, EXPIRED -> false;
         };
@@ -61,7 +61,7 @@ public record HealthCheck(boolean admitted, Timed<AgentCondition> condition) {
             case STUCK -> condition.hasLasted(LONGEST_STALL, now);
             case API_CLOSED -> condition.hasLasted(LONGEST_RESTART, now);
             case WORKING, LOG_BEHIND, LOG_DIVERGED, NOT_VOTING, VOTE_UNKNOWN, SURVIVING, WAITING -> false;
-            case CUT_OFF, NO_SERVER, EXPIRED -> false;
+            case CUT_OFF, NO_SERVER, EXPIRED, AWAITS_RESTORE -> false;
         };
     }
 

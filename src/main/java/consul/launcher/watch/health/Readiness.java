@@ -3,7 +3,6 @@ package consul.launcher.watch.health;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
-import consul.launcher.agent.api.RestoreService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,20 +20,10 @@ public final class Readiness {
         return problem(seen).isEmpty();
     }
 
-    /// An agent is ready if it [#works], and no snapshot may still be restored into its cluster.
-    public static Optional<String> problem(AgentObservation seen) {
-        Optional<String> restore = seen.awaitsRestore() ? Optional.of(RestoreService.TEXT) : Optional.empty();
-        return problemOfAgent(seen).or(() -> restore);
-    }
-
-    public static boolean works(AgentObservation seen) {
-        return problemOfAgent(seen).isEmpty();
-    }
-
-    /// An agent works if it has no [#obstacle], and its requests reach the leader that it names. Knowing the leader
+    /// An agent is ready if it has no [#obstacle], and its requests reach the leader that it names. Knowing the leader
     /// isn't enough: a server learns the leader from raft, but forwards requests over a separate connection, and
     /// only to a member of its gossip pool.
-    private static Optional<String> problemOfAgent(AgentObservation seen) {
+    public static Optional<String> problem(AgentObservation seen) {
         Optional<String> obstacle = obstacle(seen);
         if (obstacle.isPresent()) {
             return obstacle;

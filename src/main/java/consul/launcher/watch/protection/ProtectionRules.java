@@ -143,23 +143,31 @@ public final class ProtectionRules {
         if (mode == RecoveryMode.OFF) {
             return off("CONSUL_SNAPSHOT_RESTORE=off");
         }
-        Optional<String> obstacle = withoutStore().or(() -> unsupervised(Protection.RESTORE));
+        // Only EC2 can prove that the cluster from which the snapshots were taken is lost.
+        Optional<String> obstacle = withoutStore()
+                .or(() -> unsupervised(Protection.RESTORE))
+                .or(agent::operatorObstacle)
+                .or(this::withoutInstances)
+                .or(this::withoutBootstrap);
         if (obstacle.isPresent()) {
             return unavailable(Protection.RESTORE, obstacle.get());
         }
-        Optional<String> fault = wrongValueOf(Variables.CONSUL_SNAPSHOT_RESTORE, Variables.CONSUL_SNAPSHOT_OVERWRITE)
-                .or(() -> observed.faultOf(RULES_FOR_SNAPSHOTS));
-        if (mode == RecoveryMode.ADVISE) {
-            return onUnless(fault, "advise");
-        }
-        // Only EC2 can prove that the cluster from which the snapshots were taken is lost.
-        if (fault.isEmpty() && withoutInstances().isPresent()) {
-            return unavailable(Protection.RESTORE, withoutInstances().get());
-        }
-        Optional<String> faultOfAuto = fault.or(() -> wrongValueIn(Part.EC2_API))
+        Optional<String> fault = wrongValueOf(Variables.CONSUL_SNAPSHOT_RESTORE)
+                .or(() -> wrongValueIn(Part.EC2_API))
                 .or(this::closedApi)
                 .or(() -> observed.faultOf(SEARCH_BY_TAG));
-        return onUnless(faultOfAuto, "auto");
+        return onUnless(fault, mode == RecoveryMode.AUTO ? "auto" : "advise");
+    }
+
+    /// A restore is a bootstrap with a snapshot, so a server that can only join begins none.
+    private Optional<String> withoutBootstrap() {
+        if (settings.agent().bootstrapExpect().orElse(0) > 0) {
+            return Optional.empty();
+        }
+        return agent.configuration()
+                .filter(configuration -> configuration.expectedServers().orElse(0) == 0)
+                .filter(configuration -> configuration.bootstrap().isEmpty())
+                .map(_ -> "it can't work on a server that only joins: set BOOTSTRAP_EXPECT to the number of servers");
     }
 
     private ProtectionState hooks() {

@@ -6,7 +6,6 @@ import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.Keyring;
 import consul.launcher.common.settings.ContainerSettings;
-import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import java.nio.file.Files;
@@ -80,13 +79,6 @@ public record ProtectionSetup(
     /// Whether `CONSUL_SNAPSHOT_URL` is set, even to an invalid value.
     public boolean asksForSnapshots() {
         return variables.environment().has(Variables.CONSUL_SNAPSHOT_URL);
-    }
-
-    /// Whether a leader with these settings takes snapshots, and decides whether a snapshot is restored into a new
-    /// cluster.
-    public boolean runsSnapshotRounds() {
-        boolean hasLauncher = start == Start.SUPERVISED || !isServer();
-        return hasLauncher && new FailSafe(variables).takesSnapshots();
     }
 
     public boolean isServer() {

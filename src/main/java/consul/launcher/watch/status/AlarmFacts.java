@@ -1,6 +1,6 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.RestoreState;
+import consul.launcher.watch.health.PendingRestore;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +9,7 @@ import java.util.Optional;
 /// doesn't apply.
 ///
 /// @param hasPlan whether a recovery plan is pending
+/// @param restore empty while there is a leader
 /// @param failureTolerance how many more voters may fail
 /// @param snapshotOverdue only the leader reports this
 /// @param certificateDays the days until the agent's certificate or its CA expires; negative afterwards
@@ -17,16 +18,16 @@ import java.util.Optional;
 public record AlarmFacts(
         boolean hasLeader,
         boolean hasPlan,
-        RestoreState restore,
+        Optional<PendingRestore> restore,
         Optional<Integer> failureTolerance,
         Optional<Boolean> snapshotOverdue,
         Optional<Long> certificateDays,
         Optional<Integer> diskPercent,
         Optional<MinQuorum> excessMinQuorum) {
 
-    /// Whether a recovery plan or a restore is pending. An undecided restore counts, since all servers may be lost.
+    /// Whether a recovery plan is pending, or a restore is blocked.
     public boolean waitsForDecision() {
-        return hasPlan || restore != RestoreState.NONE;
+        return hasPlan || restore.filter(PendingRestore::isBlocked).isPresent();
     }
 
     /// The fields of the status line. They are numbers, because metric filters need numbers. The templates rely on

@@ -3,12 +3,12 @@ package consul.launcher.watch.status;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.json.Json;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -33,19 +33,16 @@ public record AlarmFactsProbe(
         Optional<Boolean> overdue = setup.asksForSnapshots() ? snapshotOverdue() : Optional.empty();
         // A stall shows from one status line to the next, so no line has to wait for it.
         Voters voters = voters(/* mayWait= */ () -> false);
-        return withLeader(restore(), voters.failureTolerance(), overdue, excessMinQuorum());
+        return withLeader(voters.failureTolerance(), overdue, excessMinQuorum());
     }
 
     /// The facts for an agent that has a leader, from the given answers and local files. Makes no request.
     public AlarmFacts withLeader(
-            RestoreState restore,
-            Optional<Integer> tolerance,
-            Optional<Boolean> snapshotOverdue,
-            Optional<MinQuorum> excessMinQuorum) {
+            Optional<Integer> tolerance, Optional<Boolean> snapshotOverdue, Optional<MinQuorum> excessMinQuorum) {
         return new AlarmFacts(
                 /* hasLeader= */ true,
                 /* hasPlan= */ false,
-                restore,
+                /* restore= */ Optional.empty(),
                 tolerance,
                 snapshotOverdue,
                 certificateDays(),
@@ -53,17 +50,12 @@ public record AlarmFactsProbe(
                 excessMinQuorum);
     }
 
-    /// Needs a leader.
-    public RestoreState restore() {
-        return setup.runsSnapshotRounds() ? RestoreState.read(agent) : RestoreState.NONE;
-    }
-
     /// The facts that need no request. Without a leader, Consul would hold a request for 7 s, and then log an error.
     public AlarmFacts withoutLeader() {
         return new AlarmFacts(
                 /* hasLeader= */ false,
                 hasPlan(),
-                RestoreState.NONE,
+                PendingRestore.read(files, clock.instant()),
                 Optional.empty(),
                 Optional.empty(),
                 certificateDays(),

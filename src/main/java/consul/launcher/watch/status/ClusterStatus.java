@@ -1,10 +1,10 @@
 package consul.launcher.watch.status;
 
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.agent.servers.Voters.Voter;
 import consul.launcher.common.tls.CertificateEnd;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.Protections;
@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 ///
 /// @param clients empty if the agent doesn't list its members
 /// @param expectsRecovery whether this is a server whose variables don't turn the recovery off
-/// @param restoresAutomatically whether this agent's `CONSUL_SNAPSHOT_RESTORE` is `auto`
 /// @param variablesWithoutEffect a message that names the variables that have no effect, if the launcher didn't start
 ///     this agent
 /// @param agentFailure why the local agent can't be asked, such as a closed port; empty if it answers or only timed out
@@ -33,7 +32,6 @@ public record ClusterStatus(
         Optional<Clients> clients,
         Protections protections,
         boolean expectsRecovery,
-        boolean restoresAutomatically,
         Optional<String> variablesWithoutEffect,
         Optional<String> agentFailure,
         String leader,
@@ -46,8 +44,6 @@ public record ClusterStatus(
             "run 'consul-launcher doctor' here, then 'consul-launcher recovery status' on a server";
     private static final String ASK_DOCTOR = "run 'consul-launcher doctor' on that server";
     private static final String READ_PLAN = "read it with 'consul-launcher recovery plan'";
-    private static final String DONT_RESTORE =
-            "don't restore by hand. If this lasts, run 'consul-launcher recovery status' on the leader";
 
     /// The threshold of the templates' alarm.
     private static final int FULL_DISK_PERCENT = 85;
@@ -65,7 +61,6 @@ public record ClusterStatus(
         WRITE("a write"),
         MEMBERS("the members"),
         TOLERANCE("the failure tolerance"),
-        RESTORE("a pending restore"),
         DISK("this agent's disk");
 
         private final String subject;
@@ -115,9 +110,9 @@ public record ClusterStatus(
         return hasLeader().filter(_ -> isKnown);
     }
 
-    /// Whether a recovery plan or a restore is pending; empty if a request about that timed out.
+    /// Whether a recovery plan is pending, or a restore is blocked; empty if the request for the leader timed out.
     public Optional<Boolean> waitsForDecision() {
-        boolean isLate = late.contains(Question.LEADER) || late.contains(Question.RESTORE);
+        boolean isLate = late.contains(Question.LEADER);
         return isLate && !facts.waitsForDecision() ? Optional.empty() : Optional.of(facts.waitsForDecision());
     }
 
@@ -152,11 +147,10 @@ public record ClusterStatus(
     /// The worst first.
     public List<Finding> findings() {
         List<Finding> found = new ArrayList<>();
-        ofLeader().ifPresent(found::add);
+        restore().map(ClusterStatus::ofRestore).or(this::ofLeader).ifPresent(found::add);
         otherCluster.ifPresent(text -> found.add(warning(text, "another-cluster")));
-        if (facts.waitsForDecision()) {
-            Optional<String> firstStep = facts.hasLeader() ? Optional.empty() : Optional.of(READ_PLAN);
-            found.add(new Finding(Level.CRITICAL, whatWaits(), "waiting", firstStep));
+        if (facts.hasPlan()) {
+            found.add(new Finding(Level.CRITICAL, "a recovery plan waits", "waiting", Optional.of(READ_PLAN)));
         }
         facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
@@ -173,19 +167,15 @@ public record ClusterStatus(
         return found;
     }
 
-    private String whatWaits() {
-        if (!facts.hasLeader()) {
-            return "a recovery plan waits";
-        }
-        if (restoresAutomatically) {
-            return "the leader's launcher restores the newest snapshot by itself, and tries again within a minute if"
-                    + " that is blocked, so " + DONT_RESTORE;
-        }
-        if (facts.restore() == RestoreState.UNDECIDED) {
-            return "all servers may have been lost, but the leader's launcher hasn't found that out yet, so "
-                    + DONT_RESTORE;
-        }
-        return "a restore waits";
+    /// The restore that explains why this server has no leader, or doesn't answer.
+    public Optional<PendingRestore> restore() {
+        return facts.restore().filter(_ -> !hasHungLeader());
+    }
+
+    /// The step of a blocked restore stays in the text, so that the JSON has it too.
+    private static Finding ofRestore(PendingRestore restore) {
+        Optional<String> step = restore.isBlocked() ? Optional.empty() : Optional.of(PendingRestore.WAIT);
+        return new Finding(Level.CRITICAL, restore.line(), "waiting", step);
     }
 
     private Optional<Finding> ofLeader() {
@@ -216,7 +206,7 @@ public record ClusterStatus(
     }
 
     private String stepWithoutLeader() {
-        if (facts.waitsForDecision()) {
+        if (facts.hasPlan()) {
             return "keep the remaining servers running";
         }
         return missingVoters.isPresent() ? MissingVoters.REMEDY : ASK_RECOVERY;
@@ -225,7 +215,7 @@ public record ClusterStatus(
     private Optional<Finding> ofLateAnswers() {
         List<String> subjects = lateSubjects();
         // An agent doesn't describe itself while it waits for its leader, so the late servers may be healthy.
-        if (subjects.isEmpty() || hasHungLeader()) {
+        if (subjects.isEmpty() || hasHungLeader() || restore().isPresent()) {
             return Optional.empty();
         }
         String text = "no answer in time about " + String.join(", ", subjects) + ", which shows no failure, so ask"

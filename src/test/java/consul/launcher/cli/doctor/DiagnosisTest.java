@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RestoreService;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.json.Json;
 import consul.launcher.host.container.DataDirectoryLock;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DiagnosisTest {
 
     private static final Instant NOW = Instant.parse("2027-01-01T18:21:59Z");
+    private static final String BLOCKED = "restore blocked: the store is gone. Next: mount it";
     private static final String NO_RECOVERY = "there is a leader, so the quorum needs no recovery\n";
 
     @TempDir
@@ -99,6 +101,7 @@ final class DiagnosisTest {
         publish(condition);
         own.leader = switch (condition) {
             case SURVIVING,
+                    AWAITS_RESTORE,
                     CUT_OFF,
                     NO_SERVER,
                     LOCKED_OUT,
@@ -112,7 +115,7 @@ final class DiagnosisTest {
         int expected = switch (condition) {
             case WORKING, WAITING, LOG_BEHIND, NOT_VOTING, VOTE_UNKNOWN -> 0;
             case LOG_DIVERGED, STUCK, SURVIVING, CUT_OFF, NO_SERVER, LOCKED_OUT, SERVERS_REPLACED -> 1;
-            case API_CLOSED, CLIENT_CLOSED, HUNG, EXPIRED -> 1;
+            case API_CLOSED, CLIENT_CLOSED, HUNG, EXPIRED, AWAITS_RESTORE -> 1;
         };
 
         assertEquals(expected, run("doctor"), this::said);
@@ -189,14 +192,53 @@ final class DiagnosisTest {
         return checks.toString();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor", "recovery status", "ready", "wait --timeout=1s"})
+    void aBlockedRestoreComesFirstWithItsStepAlthoughTheAgentDeniesRequests(String command) throws IOException {
+        awaitBootstrap(BLOCKED + "\nBLOCKED_RESTORE", NOW);
+        own.denied.addAll(List.of("/v1/agent/self", "/v1/agent/members"));
+        line.useTerminal(home, 200);
+
+        run(command);
+
+        String all = (said() + line.err).replaceAll("\\s+", " ");
+        assertTrue(all.matches("[^.]{0,70}restore blocked: the store is gone(\\. Next:| →) mount it.*"), all);
+        assertFalse(all.matches(".*(security group|missing|CONSUL_HTTP_|no report).*"), all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor", "recovery status", "ready"})
+    void aRestoreThatIsUnderWayExplainsAClosedApi(String command) throws IOException {
+        awaitBootstrap("restoring the snapshot: waiting until i-1 has loaded it\nRESTORE", NOW);
+        own.close();
+        line.useTerminal(home, 200);
+
+        run(command);
+
+        assertTrue(said().lines().findFirst().orElseThrow().contains("restoring the snapshot: waiting"), this::said);
+        assertFalse(said().contains("CONSUL_HTTP_ADDR"), this::said);
+    }
+
     @Test
-    void doctorNamesThePendingRestoreThatFailsReady() {
-        own.keys.put("/v1/health/service/consul-restore", "[{\"Address\": \"127.0.195.3\"}]");
+    void theJsonOfStatusHasABlockedRestoreWithItsStep() throws IOException {
+        awaitBootstrap(BLOCKED + "\nBLOCKED_RESTORE", NOW);
 
-        assertEquals(1, run("ready"), this::said);
-        assertEquals(0, run("doctor"), this::said);
+        assertEquals(2, run("status --json"), this::said);
 
-        line.out.assertHas("health      warning  " + RestoreService.TEXT);
+        JsonNode status = new ObjectMapper().readTree(said());
+        assertEquals(BLOCKED, status.at("/findings/0/text").asText());
+        assertTrue(status.path("waiting").asBoolean(), this::said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor", "recovery status", "ready"})
+    void theReportOfARestoreIsIgnoredOnceThereIsALeader(String command) throws IOException {
+        write("data/launcher/bootstrap", BLOCKED + "\nBLOCKED_RESTORE\n");
+        Files.setLastModifiedTime(home.resolve("data/launcher/bootstrap"), FileTime.from(NOW));
+
+        run(command);
+
+        assertFalse(said().contains("restore blocked"), this::said);
     }
 
     @Test

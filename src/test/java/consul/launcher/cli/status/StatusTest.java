@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.cli.CommandsPage;
 import consul.launcher.testkit.Eventually;
@@ -93,18 +92,17 @@ final class StatusTest {
         CommandsPage.assertDescribes("status", status("--json").json());
     }
 
-    @ParameterizedTest
-    @CsvSource({"advise, a restore waits", "auto, the leader's launcher restores the newest snapshot by itself"})
-    void saysWhoRestoresAnEmptyCluster(String mode, String beginning) throws IOException {
+    @Test
+    void promisesNoRestoreOnAServerWithoutATag() throws IOException {
+        variables.remove("TAG_KEY");
+        variables.remove("TAG_VALUE");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + Files.createDirectory(home.resolve("snapshots")));
-        variables.put("CONSUL_SNAPSHOT_RESTORE", mode);
-        own.keys.put(StateClient.RESTORE_WAITS, "since");
+        own.keys.put("consul-launcher/restore-waits", "left by 0.12.0");
 
         Said said = status("--json");
 
-        assertTrue(said.json().at("/findings/0/text").asText().startsWith(beginning), said::text);
-        assertTrue(said.json().path("waiting").asBoolean(), said::text);
-        assertEquals(2, said.exitCode());
+        assertEquals("false", said.json().path("waiting").toString(), said::text);
+        assertEquals(-1, said.text().indexOf("by itself"), said::text);
     }
 
     @ParameterizedTest

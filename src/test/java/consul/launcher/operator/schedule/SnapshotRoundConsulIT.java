@@ -17,8 +17,6 @@ import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.cluster.ClusterObserver;
-import consul.launcher.operator.restore.ExistingData;
-import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.store.ClusterMarker;
 import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.SnapshotName;
@@ -240,31 +238,6 @@ final class SnapshotRoundConsulIT {
         assertEquals(0, log.count("restore latest"), log::toString);
     }
 
-    @Test
-    void takesAConfigEntryForSomebodysUnlessItIsAsBootstrapped() throws IOException {
-        start("1h", "-hcl=config_entries { bootstrap = [{kind = \"service-defaults\", name = \"web\"}] }");
-        try (ScratchDirectory scratch = ScratchDirectory.create(settings().environment())) {
-            assertEquals(List.of(), new ExistingData(agent).find(scratch));
-
-            ask("PUT", "/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"db\"}");
-            assertEquals(List.of("1 ConfigEntry"), new ExistingData(agent).find(scratch));
-
-            ask("PUT", "/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"web\", \"Protocol\": \"http\"}");
-            assertEquals(List.of("2 ConfigEntry"), new ExistingData(agent).find(scratch));
-        }
-    }
-
-    @Test
-    void namesOnlyTheFirstFolderOfAKey() throws IOException {
-        start("1h");
-        ask("PUT", "/v1/kv/sessions/s3cret", "");
-        ask("PUT", "/v1/kv/sessions/another", "");
-
-        try (ScratchDirectory scratch = ScratchDirectory.create(settings().environment())) {
-            assertEquals(List.of("key sessions/"), new ExistingData(agent).find(scratch));
-        }
-    }
-
     private void cause(Fault fault) throws IOException {
         Path marker = store().resolve(ClusterMarker.OWNER);
         switch (fault) {
@@ -297,8 +270,7 @@ final class SnapshotRoundConsulIT {
                 settings().consulApi(),
                 Eventually.PATIENCE);
         Eventually.until(
-                () -> "a session: " + server,
-                () -> new StateClient(agent).session(Duration.ofSeconds(10)) instanceof ApiAnswer.Ok);
+                () -> "a write: " + server, () -> new StateClient(agent).write("first", "") instanceof ApiAnswer.Ok);
     }
 
     private Settings settings() {

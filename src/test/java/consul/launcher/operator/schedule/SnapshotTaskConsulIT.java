@@ -2,8 +2,6 @@ package consul.launcher.operator.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
@@ -17,12 +15,7 @@ import consul.launcher.common.protocol.Next;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
-import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
-import consul.launcher.operator.restore.ConsulNewCluster;
-import consul.launcher.operator.restore.NewCluster;
-import consul.launcher.operator.snapshot.ConsulAnswers;
-import consul.launcher.operator.snapshot.ScratchDirectory;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.task.Step;
 import consul.launcher.testkit.DutyDriver;
@@ -35,17 +28,15 @@ import consul.launcher.testkit.TaggedInstances;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Rounds and restores on a real server.
+/// Rounds on a real server.
 final class SnapshotTaskConsulIT {
 
     private static final String ADDRESS = Subnet.reserve().address(1);
@@ -81,8 +72,7 @@ final class SnapshotTaskConsulIT {
         agent = new ConsulClient(
                 new ConsulApiSettings.Address.Tcp(false, ADDRESS, 8500), settings.consulApi(), Eventually.PATIENCE);
         state = new StateClient(agent);
-        Eventually.until(
-                () -> "a session: " + server, () -> state.session(Duration.ofSeconds(10)) instanceof ApiAnswer.Ok);
+        Eventually.until(() -> "a write: " + server, () -> state.write("first", "") instanceof ApiAnswer.Ok);
     }
 
     private SnapshotTask task(Path data) {
@@ -105,25 +95,8 @@ final class SnapshotTaskConsulIT {
         Files.createDirectory(home.resolve("store"));
         assertInstanceOf(Next.After.class, task.run(step), log::toString);
         assertInstanceOf(Next.After.class, task.run(step), log::toString);
-        assertEquals(1, log.count("so this is a new cluster"));
         assertEquals(1, SnapshotStore.open(settings).list().size());
         assertEquals("", SnapshotReport.read(new LauncherFiles(home)).trouble());
         assertEquals(List.of(), DirectoryListing.of(temporary));
-    }
-
-    @Test
-    void restoresNothingOverAClusterThatWasRestoredWhileItHung() throws IOException {
-        Path archive = ScratchDirectory.temporaryFile(temporary);
-        ConsulAnswers.value(agent.saveSnapshot(archive, _ -> {}), "for a snapshot");
-        NewCluster hung = new ConsulNewCluster(agent, new LauncherFiles(home), "", clock);
-        String newClusterId = hung.newClusterId();
-        assertTrue(hung.lock(newClusterId));
-        ConsulAnswers.value(agent.restoreSnapshot(archive, _ -> {}), "to restore");
-        Eventually.until("a write", () -> state.create("written", "since") instanceof ApiAnswer.Ok);
-
-        assertThrows(SnapshotException.class, () -> hung.restore(archive));
-
-        hung.unlock(newClusterId);
-        assertEquals(new ApiAnswer.Ok<>(Optional.of("since")), state.key("written", false));
     }
 }

@@ -1,7 +1,6 @@
 package consul.launcher.operator.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.testkit.RecordedFormat;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The store of snapshots opens whole in each format.
 final class StoreFormatsTest {
@@ -76,33 +74,5 @@ final class StoreFormatsTest {
         assertEquals(LAST_SERVERS, owner.marker().servers());
         assertEquals(3, owner.raftIds().size());
         assertEquals(written, Files.readString(directory.resolve("cluster")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4})
-    void addsAClaimBesideTheSharedFileOfClaims(int format) throws IOException {
-        RecordedFormat.copy(format + "/store", directory);
-        FileSnapshotStore store = new FileSnapshotStore(directory);
-        var claim = new ClusterMarker("new", Instant.parse("2028-01-01T00:00:00Z"), Set.of("i-0a"));
-
-        claim.claim(store);
-
-        assertTrue(ClusterMarker.claimsIn(store).contains(claim));
-    }
-
-    static List<Integer> withAFileForEachClaim() {
-        return RecordedFormat.since(5);
-    }
-
-    @ParameterizedTest
-    @MethodSource("withAFileForEachClaim")
-    void findsTheClaimOfARecordedRestore(int format) throws IOException {
-        RecordedFormat.copy(format + "/store", directory);
-
-        List<ClusterMarker> claims = ClusterMarker.claimsIn(new FileSnapshotStore(directory));
-
-        assertEquals(
-                List.of(LAST_SERVERS),
-                claims.stream().map(ClusterMarker::servers).toList());
     }
 }

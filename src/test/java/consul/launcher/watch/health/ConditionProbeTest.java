@@ -64,11 +64,29 @@ final class ConditionProbeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, WORKING", "true, WAITING"})
-    void admitsAClientBeforeARestoreUnlessAnApplicationMayDependOnIt(boolean isFargate, AgentCondition expected) {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), isFargate, certificates, List::of);
+    @CsvSource({
+        "false, false, AWAITS_RESTORE",
+        "true,  false, AWAITS_RESTORE",
+        "false, true,  AWAITS_RESTORE",
+        "true,  true,  API_CLOSED"
+    })
+    void excusesAClosedApiOnlyWhileARestoreIsUnderWay(boolean isBlocked, boolean isClosed, AgentCondition expected) {
+        var client = isClosed ? agent.open().at("127.0.0.2") : agent.open();
+        var restore = Optional.of(new PendingRestore(isBlocked, "a line"));
+        var probe = new ConditionProbe(AgentRole.SERVER, client, () -> restore, certificates, List::of);
 
-        assertEquals(expected, probe.find(READY.withRestorePending(true), STARTING));
+        assertEquals(expected, probe.find(AgentObservation.of(client.leader()), STARTING));
+    }
+
+    @Test
+    void ignoresTheReportOfARestoreOnceThereIsALeader() {
+        agent.leader = agent.raftAddress();
+        var restore = Optional.of(new PendingRestore(false, "a line"));
+        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), () -> restore, certificates, List::of);
+
+        assertEquals(
+                AgentCondition.WAITING,
+                probe.find(AgentObservation.of(agent.open().leader()), STARTING));
     }
 
     @Test
@@ -172,7 +190,8 @@ final class ConditionProbeTest {
     @Test
     void takesRunningInstancesThatRefuseConnectionsForAnOutage() {
         agent.configuration = List.of(agent.asVoter(), voterAt("127.0.0.2:1"), voterAt("127.0.0.2:2"));
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates, () -> List.of("127.0.0.2"));
+        var probe = new ConditionProbe(
+                AgentRole.SERVER, agent.open(), Optional::empty, certificates, () -> List.of("127.0.0.2"));
 
         assertEquals(AgentCondition.SURVIVING, probe.find(AgentObservation.NONE, STARTING));
     }
@@ -230,7 +249,7 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.WAITING,
-                new ConditionProbe(role, agent.open(), false, certificates, List::of)
+                new ConditionProbe(role, agent.open(), Optional::empty, certificates, List::of)
                         .find(AgentObservation.NONE, ADMITTED));
     }
 
@@ -261,7 +280,7 @@ final class ConditionProbeTest {
 
         assertEquals(
                 expected,
-                new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates, List::of)
+                new ConditionProbe(AgentRole.CLIENT, agent.open(), Optional::empty, certificates, List::of)
                         .find(AgentObservation.NONE, ADMITTED));
     }
 
@@ -278,7 +297,7 @@ final class ConditionProbeTest {
 
         assertEquals(
                 AgentCondition.LOCKED_OUT,
-                new ConditionProbe(role, agent.open(), false, certificates, List::of)
+                new ConditionProbe(role, agent.open(), Optional::empty, certificates, List::of)
                         .find(AgentObservation.NONE, ADMITTED));
     }
 
@@ -289,7 +308,7 @@ final class ConditionProbeTest {
         agent.members = List.of(new Member("s", "10.0.0.2", 8301, Member.Status.ALIVE, Map.of("role", "consul")));
         agent.next.put(LEADER, MockServers.reply(500, "rpc error making call: EOF"));
 
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), false, certificates, List::of);
+        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open(), Optional::empty, certificates, List::of);
         HealthCheck health = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
         assertTrue(health.condition().state().isLockedOut());
@@ -298,14 +317,16 @@ final class ConditionProbeTest {
 
     @Test
     void takesAClosedPortForNoHang() {
-        var probe = new ConditionProbe(AgentRole.SERVER, agent.open().at("127.0.0.2"), false, certificates, List::of);
+        var probe = new ConditionProbe(
+                AgentRole.SERVER, agent.open().at("127.0.0.2"), Optional::empty, certificates, List::of);
 
         assertEquals(AgentCondition.API_CLOSED, probe.find(AgentObservation.NONE, ADMITTED));
     }
 
     @Test
     void failsAClientThatStaysClosedAsEarlyAsOneThatIsLockedOut() {
-        var probe = new ConditionProbe(AgentRole.CLIENT, agent.open().at("127.0.0.2"), false, certificates, List::of);
+        var probe = new ConditionProbe(
+                AgentRole.CLIENT, agent.open().at("127.0.0.2"), Optional::empty, certificates, List::of);
 
         HealthCheck closed = ADMITTED.after(probe.find(AgentObservation.NONE, ADMITTED), Instant.EPOCH);
 
@@ -314,7 +335,7 @@ final class ConditionProbeTest {
     }
 
     private ConditionProbe server() {
-        return new ConditionProbe(AgentRole.SERVER, agent.open(), false, certificates, List::of);
+        return new ConditionProbe(AgentRole.SERVER, agent.open(), Optional::empty, certificates, List::of);
     }
 
     private static RaftServer voterAt(String address) {

@@ -20,6 +20,7 @@ final class HealthCheckTest {
         "WORKING,      true,  true",
         "VOTE_UNKNOWN, false, true",
         "SURVIVING,    false, true",
+        "AWAITS_RESTORE, false, true",
         "NOT_VOTING,   false, false",
         "WAITING,      false, false",
         "LOCKED_OUT,   false, false",
@@ -35,6 +36,7 @@ final class HealthCheckTest {
     @CsvSource({
         "WAITING,    true,  true",
         "SURVIVING,  true,  true",
+        "AWAITS_RESTORE, true, true",
         "NOT_VOTING, true,  true",
         "API_CLOSED, true,  false",
         "LOCKED_OUT, false, false",

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.AutopilotServer;
-import consul.launcher.agent.api.RestoreService;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ final class ReadinessTest {
 
     @Test
     void eachObstacleAloneRulesReadinessOut() {
-        assertProblem(RestoreService.TEXT, READY.withRestorePending(true));
         assertProblem("another agent answers", READY.withAnotherAgent(true));
         assertProblem("log is behind", READY.withFault(Optional.of(AgentCondition.LOG_BEHIND)));
         assertProblem("knows no leader", AgentObservation.of(new ApiAnswer.Ok<>("")));

@@ -40,7 +40,7 @@ final class ProtectionRulesTest {
             RULES_FOR_LAUNCH_HOOK | [HOOKS]
             RULES_TO_RECOVER      | [RECOVERY]
             RULES_TO_REJOIN       | [REJOIN]
-            RULES_FOR_SNAPSHOTS   | [SNAPSHOTS, RESTORE]
+            RULES_FOR_SNAPSHOTS   | [SNAPSHOTS]
             """)
     void reportsEachProtectionThatDependsOnAFailedPrerequisite(Prerequisite prerequisite, String affected) {
         askForAllOfTheLaunchersProtections();
@@ -152,8 +152,22 @@ final class ProtectionRulesTest {
         assertEquals(expected, kindOf(Protection.GOSSIP_KEY));
     }
 
+    @Test
+    void restoresWithoutTheRecoveryButNotOnAServerThatOnlyJoins() {
+        askForAllOfTheLaunchersProtections();
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
+        assertEquals(Kind.ON, kindOf(Protection.RESTORE));
+
+        variables.remove("BOOTSTRAP_EXPECT");
+        assertEquals(Kind.NOT_WORKING, kindOf(Protection.RESTORE));
+
+        configure("bootstrap=true");
+        assertEquals(Kind.ON, kindOf(Protection.RESTORE));
+    }
+
     private void askForAllOfTheLaunchersProtections() {
         variables.putAll(Map.of(
+                "BOOTSTRAP_EXPECT", "3",
                 "TAG_KEY", "Role",
                 "TAG_VALUE", "consul",
                 "CONSUL_QUORUM_RECOVERY", "auto",

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import consul.launcher.agent.api.RaftServer;
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.api.SnapshotService;
-import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.settings.Settings;
@@ -125,41 +124,14 @@ final class AlarmFactsProbeTest {
         assertTrue(probe().read(writes).waitsForDecision());
     }
 
-    @Test
-    void reportsAWaitingRestoreUntilAClusterWithSnapshotsHasItsId() {
-        assertFalse(probe().read(writes).waitsForDecision());
-
-        askForSnapshots();
-        assertTrue(probe().read(writes).waitsForDecision());
-
-        agent.keys.put(StateClient.CLUSTER_ID, "an-id");
-        assertFalse(probe().read(writes).waitsForDecision());
-    }
-
-    /// A due time of 0 is that of a cluster without a snapshot, and none stands for a catalog without the service.
     @ParameterizedTest
-    @CsvSource({
-        "60, false, NONE",
-        "60, true, NONE",
-        ", false, NONE",
-        "0, false, UNDECIDED",
-        "0, true, WAITING",
-        ", true, WAITING"
-    })
-    void judgesAMissingIdByTheClustersSnapshotsAndTheOperatorsFinding(Long due, boolean found, RestoreState expected) {
-        askForSnapshots();
-        agent.keys.put(SNAPSHOT_SERVICE, "[]");
-        if (due != null) {
-            registerSnapshotService("overdue", Instant.ofEpochSecond(due).toString());
-        }
-        if (found) {
-            agent.keys.put(StateClient.RESTORE_WAITS, "since");
-        }
+    @CsvSource({"BLOCKED_RESTORE, 1", "RESTORE, 0", "EARLIER_CLUSTER, 0"})
+    void raisesTheAlarmWaitingOnlyForABlockedRestoreWithoutALeader(BootstrapReport.Cause cause, long waiting) {
+        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, "a line"));
+        assertEquals(0, probe().read(writes).figures().get("waiting"));
 
-        AlarmFacts facts = probe().read(writes);
-
-        assertEquals(expected, facts.restore());
-        assertEquals(expected == RestoreState.NONE ? 0 : 1, facts.figures().get("waiting"));
+        agent.leader = "";
+        assertEquals(waiting, probe().read(writes).figures().get("waiting"));
     }
 
     @ParameterizedTest
@@ -242,7 +214,7 @@ final class AlarmFactsProbeTest {
         var known = new AlarmFacts(
                 true,
                 false,
-                RestoreState.NONE,
+                Optional.empty(),
                 Optional.of(2),
                 Optional.of(true),
                 Optional.of(-3L),
@@ -251,7 +223,7 @@ final class AlarmFactsProbeTest {
         var unknown = new AlarmFacts(
                 false,
                 true,
-                RestoreState.NONE,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

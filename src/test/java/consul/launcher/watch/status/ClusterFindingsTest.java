@@ -3,8 +3,8 @@ package consul.launcher.watch.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.servers.Voters;
+import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
 import consul.launcher.watch.protection.ProtectionState.Kind;
@@ -117,12 +117,11 @@ final class ClusterFindingsTest {
         assertFindings(Level.WARNING, "first");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"LEADER", "RESTORE"})
-    void doesNotClaimThatNothingWaitsIfTheAnswerIsLate(Question question) {
+    @Test
+    void doesNotClaimThatNothingWaitsIfTheAnswerIsLate() {
         assertEquals(Optional.of(false), status().waitsForDecision());
 
-        late.add(question);
+        late.add(Question.LEADER);
         assertEquals(Optional.empty(), status().waitsForDecision());
 
         waits = true;
@@ -155,7 +154,7 @@ final class ClusterFindingsTest {
         var facts = new AlarmFacts(
                 true,
                 /* hasPlan= */ false,
-                waits ? RestoreState.WAITING : RestoreState.NONE,
+                waits ? Optional.of(new PendingRestore(/* isBlocked= */ true, "a line")) : Optional.empty(),
                 Optional.of(tolerance),
                 Optional.empty(),
                 Optional.of(certificateDays),
@@ -168,7 +167,6 @@ final class ClusterFindingsTest {
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,
-                /* restoresAutomatically= */ false,
                 variablesWithoutEffect,
                 agentFailure,
                 /* leader= */ "",

@@ -2,7 +2,6 @@ package consul.launcher.watch.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import consul.launcher.agent.api.RestoreState;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
@@ -35,7 +34,6 @@ final class ClusterStatusTest {
             true  | false | 1 | 29 | 85 | abc   | WARNING  | certificate disk
             true  | false | 1 | 30 |    | abc   | WARNING  | disk
             true  | false | 0 | -1 | 10 | ab-   | CRITICAL | certificate no-tolerance
-            true  | true  | 1 | 30 | 10 | abc   | CRITICAL | waiting
             false | true  |   | 30 | 10 | a--   | CRITICAL | no-leader waiting
             """)
     void namesTheSectionsOfTheRunbook(
@@ -49,8 +47,8 @@ final class ClusterStatusTest {
             String sections) {
         var facts = new AlarmFacts(
                 leader,
-                /* hasPlan= */ waits && !leader,
-                waits && leader ? RestoreState.WAITING : RestoreState.NONE,
+                /* hasPlan= */ waits,
+                Optional.empty(),
                 Optional.ofNullable(tolerance),
                 Optional.empty(),
                 Optional.ofNullable(days),
@@ -105,7 +103,7 @@ final class ClusterStatusTest {
         var facts = new AlarmFacts(
                 true,
                 false,
-                RestoreState.NONE,
+                Optional.empty(),
                 Optional.of(1),
                 Optional.empty(),
                 Optional.empty(),
@@ -129,7 +127,6 @@ final class ClusterStatusTest {
                 clients,
                 new Protections(states),
                 /* expectsRecovery= */ true,
-                /* restoresAutomatically= */ false,
                 Optional.empty(),
                 Optional.empty(),
                 /* leader= */ "",
