@@ -3,8 +3,10 @@ package consul.launcher.operator;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
+import consul.launcher.agent.data.RestoredSnapshot;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.log.Log;
@@ -19,12 +21,19 @@ import consul.launcher.common.time.SteadyClock;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
+import consul.launcher.host.container.CommandRunner;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.NetworkMode;
 import consul.launcher.operator.acl.TokenTask;
 import consul.launcher.operator.aws.Ec2Client;
+import consul.launcher.operator.aws.Ec2InstanceLookup;
 import consul.launcher.operator.aws.LifecycleActions;
+import consul.launcher.operator.bootstrap.BootstrapPolicy;
+import consul.launcher.operator.bootstrap.BootstrapTask;
+import consul.launcher.operator.bootstrap.BootstrapWatch;
+import consul.launcher.operator.bootstrap.Restorer;
 import consul.launcher.operator.cluster.ClusterObserver;
+import consul.launcher.operator.evidence.RecoveryEvidence;
 import consul.launcher.operator.hooks.HookTask;
 import consul.launcher.operator.hooks.LifecycleHookExam;
 import consul.launcher.operator.join.FindServersTask;
@@ -35,12 +44,18 @@ import consul.launcher.operator.join.ServerJoiner;
 import consul.launcher.operator.join.TagSearch;
 import consul.launcher.operator.recovery.NewerSnapshotSearch;
 import consul.launcher.operator.recovery.QuorumTask;
+import consul.launcher.operator.restore.DiskRaftSeed;
+import consul.launcher.operator.restore.OwnServer;
+import consul.launcher.operator.restore.RestoreContext;
+import consul.launcher.operator.restore.RestoreWatch;
 import consul.launcher.operator.schedule.SnapshotTask;
 import consul.launcher.operator.store.SnapshotStore;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.operator.task.Task;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,9 +103,48 @@ final class TaskFactory {
             case LAUNCH_HOOK -> hook(settings.hooks().launch().orElseThrow());
             case TERMINATION_HOOK -> hook(settings.hooks().termination().orElseThrow());
             case TOKENS -> new TokenTask(agent, log);
-            case QUORUM -> new QuorumTask(settings, observer, files, this::snapshotsOf, consul(), log);
+            case QUORUM -> quorum();
+            case BOOTSTRAP -> bootstrap();
             case SNAPSHOT -> new SnapshotTask(settings, localAgent(SNAPSHOT_API_TIMEOUT), observer, files, log);
         };
+    }
+
+    private Task quorum() {
+        ConsulControl consul = consul();
+        var goal = BootstrapPolicy.Goal.of(settings, assignment);
+        return new QuorumTask(
+                settings.recovery(), goal, restorer(goal, consul), observer, files, this::snapshotsOf, consul, log);
+    }
+
+    /// Without quorum recovery and without a tag, a server may have no access to EC2.
+    private Task bootstrap() {
+        ConsulControl consul = consul();
+        var goal = BootstrapPolicy.Goal.of(settings, assignment);
+        Ec2InstanceLookup ec2 = goal.canAskEc2() ? observer.ec2() : Ec2InstanceLookup.NOT_ASKED;
+        var watcher = new ClusterObserver(observer.instanceId(), observer.agents(), ec2, observer.clock());
+        var evidence = new RecoveryEvidence(settings.recovery(), watcher, files, log);
+        var report = new BootstrapReport(files);
+        var watch = new BootstrapWatch(goal, watcher, consul, evidence, report, restorer(goal, consul));
+        return new BootstrapTask(watch, evidence, observer.clock());
+    }
+
+    private Restorer restorer(BootstrapPolicy.Goal goal, ConsulControl consul) {
+        if (!new FailSafe(settings).restoresSnapshots()) {
+            return Restorer.NONE;
+        }
+        SnapshotStore store = SnapshotStore.open(settings.snapshot().location().orElseThrow(), settings);
+        var own = new OwnServer(observer.agents(), expectedNode(), assignment.server(), CommandRunner.real());
+        return new RestoreWatch(new RestoreContext(
+                settings.snapshot(),
+                goal.servers(),
+                StoreOwner.scopeOf(settings, known(assignment.region())),
+                store,
+                new DiskRaftSeed(settings, store, own, new RestoredSnapshot(files.files()), log),
+                observer.agents(),
+                consul,
+                files,
+                InstantSource.system(),
+                log));
     }
 
     private Task awsCheck() {
@@ -139,9 +193,12 @@ final class TaskFactory {
 
     private ConsulClient localAgent(Duration timeout) {
         ConsulApiSettings api = settings.consulApi();
-        ExpectedNode node = new ExpectedNode(known(assignment.nodeId()), files.data());
         // The launcher logs what is wrong with the token's file.
-        return ConsulClient.own(ApiLocator.locationByData(api, files.data()), api, node, timeout, _ -> {});
+        return ConsulClient.own(ApiLocator.locationByData(api, files.data()), api, expectedNode(), timeout, _ -> {});
+    }
+
+    private ExpectedNode expectedNode() {
+        return new ExpectedNode(known(assignment.nodeId()), files.data());
     }
 
     private Identity identity() {

@@ -111,6 +111,7 @@ final class PollLoop {
         String owner = agent.serverStart().isNewNode() ? agent.profile().instanceId() : "";
         this.bootstrap = new DeferredBootstrap(
                 agent.serverStart().defersBootstrap(),
+                agent.serverStart().mayRestore(),
                 owner,
                 agents,
                 agent.controls().pause(),
@@ -174,7 +175,8 @@ final class PollLoop {
             attempt(() -> updateSnapshotService(agentState.leader()));
         }
         Operators operators = agent.controls().operators();
-        boolean defersBootstrap = bootstrap.poll(agentState, operators.hasReplied(Duty.QUORUM));
+        boolean defersBootstrap =
+                bootstrap.poll(agentState, operators.hasReplied(Duty.QUORUM) || operators.hasReplied(Duty.BOOTSTRAP));
         boolean awaitsOperator = operators.awaitsFirstTry(Duty.TOKENS);
         Optional<Instant> tokenMissingSince =
                 tokens.poll(agentState, tracker.raftLogFault().isPresent(), awaitsOperator);

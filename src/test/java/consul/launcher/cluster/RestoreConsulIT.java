@@ -4,88 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.operator.archive.SnapshotArchive;
+import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
-import consul.launcher.testkit.Running;
+import consul.launcher.testkit.SnapshotFile;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The automatic restore of a lost cluster, among applications.
+/// The automatic restore of a lost cluster, before its first election.
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoreConsulIT extends WithSnapshots {
-
-    private static final String UNSETTLED = "waiting for the decision whether a snapshot is restored";
-    private static final String HELD_UP = "an instance that could hold the lost data is stopped";
-    private static final String BY_HAND = "restore latest', which erases all that this cluster holds";
-
-    @Test
-    void keepsApplicationsAtASecureClientWaitingAndTheClientHealthy() {
-        prepare("");
-        secure(/* hasAcls= */ true, /* hasTls= */ false);
-        LocalAgent client = startClient(3);
-        LocalAgent lost = formWithSnapshot();
-        client.awaitLog("healthy: the agent works");
-        lose(lost, "stop");
-        LocalCluster.until("the client to notice the loss", () -> !client.isReady());
-        // The lost cluster's first start can have left the same line.
-        int logged = client.log().length();
-
-        try (Running waiting = asApplication(client, "wait", "--timeout", "10m").start()) {
-            LocalAgent server = startServer(2);
-            server.awaitLog(HELD_UP);
-            server.awaitLog("created the token of CONSUL_ACL_DEFAULT_TOKEN");
-            join(client, server);
-            LocalCluster.until(
-                    client::logTail,
-                    () -> !waiting.isAlive() || client.log().substring(logged).contains(UNSETTLED));
-
-            assertTrue(waiting.isAlive(), "the application was started before the restore");
-            String why = asApplication(client, "ready").run().exits(1).stdout();
-            assertTrue(why.contains(UNSETTLED), why);
-            cluster.ask(client, "ready").exits(1);
-            cluster.ask(client, "health").exits(0);
-            awaitCheck(server, "critical", HELD_UP);
-
-            lose(lost, "terminate");
-            server.awaitLog("launcher: restored ");
-            waiting.await().exits(0);
-        }
-        assertTrue(has(client, "old"));
-        LocalCluster.until(client::logTail, client::isReady);
-        assertFalse(client.log().contains("not healthy"), client::log);
-    }
-
-    @Test
-    void savesWhatApplicationsWroteAndRestoresOverItIfToldTo() {
-        prepare("");
-        variables.put("CONSUL_SNAPSHOT_OVERWRITE", "true");
-        LocalAgent lost = formWithSnapshot();
-        lose(lost, "stop");
-        LocalAgent server = startServer(2);
-        write(server, "new");
-        lose(lost, "terminate");
-
-        LocalCluster.until(server::logTail, server::isReady);
-        assertTrue(has(server, "old"), server::log);
-        assertFalse(has(server, "new"));
-
-        server.awaitLog("launcher: restored ");
-        Path replaced = store().resolve(stored("replaced-").getFirst());
-        cluster.consul()
-                .run(server.spec().address(), "snapshot", "restore", replaced.toString())
-                .exits(0);
-        LocalCluster.until("the saved key", () -> has(server, "new"));
-    }
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
@@ -106,92 +47,165 @@ final class RestoreConsulIT extends WithSnapshots {
         assertTrue(has(server, "new"));
     }
 
-    /// The store names the instance, but its server has lost the data.
     @Test
-    void keepsWhatApplicationsWroteAndStaysHealthyButNotReadyUntilARestoreByHand() throws IOException {
+    void givesTheFirstLeaderOfThreeServersTheDataAndLeavesNoNoteInTheStore() {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        expectServers(2, 3, 4);
+
+        List<LocalAgent> servers = List.of(startServer(2), startServer(3), startServer(4));
+
+        for (LocalAgent server : servers) {
+            LocalCluster.until(server::logTail, () -> server.leader().isPresent());
+            assertEquals(Optional.empty(), server.get("/v1/kv/old?stale", 404), server::log);
+        }
+        servers.forEach(server -> server.awaitLog("launcher: restored "));
+        for (LocalAgent server : servers) {
+            LocalCluster.until(
+                    server::logTail, () -> server.get("/v1/kv/old?stale").isPresent());
+            LocalCluster.until(server::logTail, server::isInOwnRaftConfiguration);
+        }
+        assertEquals(3, servers.getFirst().voters().size());
+        LocalCluster.until(() -> notes().toString(), () -> notes().isEmpty());
+    }
+
+    /// Without a leader Consul knows no token but its agent's recovery token, which these servers don't have.
+    @Test
+    void restoresWithoutAnyTokenThatWorksBeforeTheElection() {
+        String token = "7f3c0a52-9d41-4c6b-8e17-2b5d6f8a9c01";
+        String acls = "\"primary_datacenter\": \"dc1\", \"acl\": {\"enabled\": true, \"default_policy\": \"deny\"%s}, ";
+        prepare(acls.formatted(", \"tokens\": {\"master\": \"" + token + "\"}"));
+        variables.put("CONSUL_HTTP_TOKEN", token);
+        cluster.useToken(token);
+        lose(formWithSnapshot(), "terminate");
+        variables.putAll(cluster.variables(acls.formatted("") + QUICK_ELECTION, subnet.addresses(2, 3)));
+        variables.put("BOOTSTRAP_EXPECT", "2");
+        cluster.launchInstance(LocalAgent.Spec.server(instance(3), subnet.address(3)));
+
+        List<LocalAgent> servers = List.of(startServer(2), startServer(3));
+
+        servers.forEach(server -> server.awaitLog("launcher: restored "));
+        LocalCluster.until(servers.getFirst()::logTail, () -> has(servers.getFirst(), "old"));
+    }
+
+    @Test
+    void restoresAServerInBootstrapMode() {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        variables.put("BOOTSTRAP_EXPECT", "");
+
+        LocalAgent server =
+                cluster.start(LocalAgent.Spec.server(instance(2), subnet.address(2)), variables, "-bootstrap");
+
+        LocalCluster.until(server::logTail, server::isReady);
+        assertTrue(has(server, "old"), server::log);
+    }
+
+    @Test
+    void restoresOnTheSameInstanceOnceTheStoreIsBack() throws IOException {
         prepare("");
         LocalAgent lost = formWithSnapshot();
         lost.kill();
         Files.move(lost.data(), directory.resolve("lost-data"));
-        List<String> snapshots = stored("");
         Path away = Files.move(store(), directory.resolve("away"));
 
         LocalAgent server = startServer(1);
-        write(server, "new");
+
+        assertWaitsWithoutLeader(server, "mount it into the container");
         Files.move(away, store());
-
-        server.awaitLog("the new cluster has data of its own already: key new");
-        awaitCheck(server, "critical", BY_HAND);
-        LocalAgent client = startClient(3);
-        LocalCluster.until(client::logTail, () -> client.leader().isPresent());
-        for (LocalAgent agent : List.of(server, client)) {
-            String why = asApplication(agent, "wait", "--timeout", "1s")
-                    .run()
-                    .exits(1)
-                    .stderr();
-            assertTrue(why.contains(BY_HAND), why);
-            assertTrue(whyNotReady(agent, BY_HAND).isPresent());
-            LocalCluster.until(
-                    agent::logTail, () -> cluster.ask(agent, "health").exitCode() == 0);
-        }
-        assertTrue(has(server, "new"));
-        assertEquals(snapshots, stored(""));
-
-        cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
-
-        LocalCluster.until(client::logTail, () -> server.isReady() && client.isReady());
-        awaitCheck(server, "passing", "newest snapshot");
-    }
-
-    @Test
-    void completesBothHooksWhileARestoreIsBlocked() {
-        prepare("");
-        lose(formWithSnapshot(), "stop");
-        cluster.ec2().command("group", "name=servers,launch=in,termination=out");
-        variables.put("AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint());
-        variables.put("CONSUL_LAUNCH_HOOK", "in");
-        variables.put("CONSUL_TERMINATION_HOOK", "out");
-        LocalAgent leader = startInGroup(2);
-        leader.awaitLog(HELD_UP);
-        awaitHook(leader);
-        // The only voter never leaves.
-        variables.put("BOOTSTRAP_EXPECT", "");
-        LocalAgent follower = startInGroup(3);
-        LocalCluster.until(leader::logTail, () -> leader.voters().size() == 2);
-
-        cluster.ec2().command("notice", "id=" + follower.spec().id() + ",kind=autoscaling");
-
-        awaitHook(follower);
-        assertFalse(leader.isReady());
+        LocalCluster.until(server::logTail, server::isReady);
+        assertTrue(has(server, "old"), server::log);
     }
 
     @Test
     void namesAStoreThatDoesNotExistAtTheFirstStartAndGetsReadyOnceItDoes() throws IOException {
         prepare("");
         Files.delete(store());
+
         LocalAgent server = startServer(1);
 
-        awaitCheck(server, "critical", "mount it into the container");
-
-        assertTrue(whyNotReady(server, "mount it into the container").isPresent());
+        assertWaitsWithoutLeader(server, "mount it into the container");
         LocalCluster.until(server::logTail, () -> cluster.ask(server, "health").exitCode() == 0);
         Files.createDirectory(store());
         LocalCluster.until(server::logTail, server::isReady);
     }
 
     @Test
-    void withdrawsItsNoticeOfARestoreAfterAStartWithoutAStore() throws IOException {
+    void waitsForAPersonWithAdviseAndCompletesTheLaunchHookMeanwhile() {
         prepare("");
-        Files.delete(store());
-        LocalAgent waiting = startServer(1);
-        awaitCheck(waiting, "critical", "mount it into the container");
-        waiting.stop();
-        variables.remove("CONSUL_SNAPSHOT_URL");
+        lose(formWithSnapshot(), "terminate");
+        cluster.ec2().command("group", "name=servers,launch=in");
+        variables.put("AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint());
+        variables.put("CONSUL_LAUNCH_HOOK", "in");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
+        String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=servers";
+        cluster.ec2().command("launch", "id=" + instance(2) + ",address=" + subnet.address(2) + tags);
 
-        LocalAgent server = startServer(1);
+        LocalAgent server = startServer(2);
+
+        assertWaitsWithoutLeader(server, "run 'consul-launcher snapshot restore ");
+        LocalCluster.until(server::logTail, () -> !cluster.ec2().groupWaitsFor(instance(2)));
+        String said =
+                cluster.ask(server, "snapshot", "restore", "--yes").exits(0).stdout();
+        assertTrue(said.contains("restored " + newest()), said);
+        LocalCluster.until(server::logTail, () -> has(server, "old"));
+    }
+
+    @Test
+    void startsAnEmptyClusterWhenAWaitingServerIsToldNotToRestore() {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
+        LocalAgent waiting = startServer(2);
+        waiting.awaitLog("restore blocked");
+        waiting.stop();
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
+
+        LocalAgent server = startServer(2);
 
         LocalCluster.until(server::logTail, server::isReady);
-        assertFalse(server.get("/v1/agent/services").orElseThrow().contains("consul-restore"));
+        assertFalse(has(server, "old"));
+    }
+
+    @Test
+    void restoresNoSnapshotOfANewerConsulAndNamesOneThatFits() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        SnapshotName fitting = newest();
+        var newer = new SnapshotName(
+                fitting.time().plusSeconds(1), fitting.datacenter(), fitting.index(), "9.0.0", fitting.digest());
+        Files.copy(store().resolve(fitting.toString()), store().resolve(newer.toString()));
+
+        LocalAgent server = startServer(2);
+
+        assertWaitsWithoutLeader(server, "snapshot restore " + fitting);
+    }
+
+    @Test
+    void bringsNoManagementTokenBackThatTheVariableNoLongerHolds() {
+        prepare("");
+        secure(/* hasAcls= */ true, /* hasTls= */ false);
+        lose(formWithSnapshot(), "terminate");
+        variables.put(ClusterSecrets.MANAGEMENT, "0d9e6c1a-5b7f-4e28-a3c4-6f1b2d8e7a90");
+
+        LocalAgent server = startServer(2);
+
+        assertWaitsWithoutLeader(server, "other secrets than " + ClusterSecrets.MANAGEMENT);
+    }
+
+    @Test
+    void takesOutASnapshotThatConsulDiesOfAndRestoresAnOlderOneByHand() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        SnapshotName good = newest();
+        SnapshotName fatal = storeUnloadableSnapshot(good);
+
+        LocalAgent server = startServer(2);
+
+        assertWaitsWithoutLeader(server, "couldn't load the snapshot " + fatal);
+        cluster.ask(server, "snapshot", "restore", "--yes", good.toString()).exits(0);
+        LocalCluster.until(server::logTail, () -> has(server, "old"));
+        assertEquals(1, server.log().split("it is taken out again", -1).length - 1, server::log);
     }
 
     @Test
@@ -201,37 +215,49 @@ final class RestoreConsulIT extends WithSnapshots {
         LocalAgent old = startServer(1);
         write(old, "old");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + directory.resolve("mistyped"));
-        variables.put("BOOTSTRAP_EXPECT", "");
+        variables.put("BOOTSTRAP_EXPECT", "2");
 
         LocalAgent next = startServer(2);
 
         LocalCluster.until(next::logTail, next::isReady);
-        assertTrue(has(next, "consul-launcher/cluster"), "nothing tells later servers that the cluster isn't new");
+        assertTrue(has(next, "old"), next::log);
     }
 
-    @Test
-    void restoresOverTheConfigEntriesThatConsulBootstraps() {
-        prepare("""
-                "config_entries": {"bootstrap": [{"kind": "service-defaults", "name": "web", "protocol": "http"}]},
-                """);
-        lose(formWithSnapshot(), "terminate");
-
-        LocalAgent server = startServer(2);
-
-        LocalCluster.until(server::logTail, server::isReady);
-        assertTrue(has(server, "old"), server::log);
+    private void assertWaitsWithoutLeader(LocalAgent server, String text) {
+        server.awaitLog(text);
+        LocalCluster.until(server::logTail, () -> whyNotReady(server, text).isPresent());
+        for (List<String> command : List.of(List.of("status"), List.of("doctor"), List.of("recovery", "status"))) {
+            String screen = cluster.ask(server, command.toArray(String[]::new)).stdout();
+            assertTrue(screen.contains("restore blocked"), () -> command + ":\n" + screen);
+        }
+        assertEquals(Optional.empty(), server.leader());
     }
 
-    private LocalAgent startInGroup(int number) {
-        String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=servers";
-        cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + subnet.address(number) + tags);
-        return startServer(number);
+    /// Its checksums are right, and its state is no MessagePack.
+    private SnapshotName storeUnloadableSnapshot(SnapshotName earlier) throws IOException {
+        Path file = SnapshotFile.write(directory.resolve("unloadable.snap"), 7, new byte[] {(byte) 0xc1, 1, 2, 3});
+        var name = SnapshotName.of(
+                SnapshotArchive.read(file), earlier.time().plusSeconds(1), earlier.datacenter(), earlier.version());
+        Files.move(file, store().resolve(name.toString()));
+        return name;
     }
 
-    private void awaitHook(LocalAgent server) {
-        LocalCluster.until(
-                server::logTail,
-                () -> !cluster.ec2().groupWaitsFor(server.spec().id()));
+    private void expectServers(int... numbers) {
+        variables.putAll(cluster.variables(QUICK_ELECTION, subnet.addresses(numbers)));
+        variables.put("BOOTSTRAP_EXPECT", String.valueOf(numbers.length));
+    }
+
+    private SnapshotName newest() {
+        return stored("").stream()
+                .flatMap(name -> SnapshotName.parse(name).stream())
+                .max(SnapshotName::compareTo)
+                .orElseThrow();
+    }
+
+    private List<Path> notes() {
+        return Unchecked.list(store()).stream()
+                .filter(file -> file.getFileName().toString().startsWith("restoring-"))
+                .toList();
     }
 
     private void secure(boolean hasAcls, boolean hasTls) {
@@ -243,12 +269,6 @@ final class RestoreConsulIT extends WithSnapshots {
         if (hasTls) {
             variables.putAll(ClusterSecrets.certificates(cluster));
         }
-    }
-
-    /// Sooner than the client's launcher would.
-    private static void join(LocalAgent client, LocalAgent server) {
-        String path = "/v1/agent/join/" + client.spec().address();
-        LocalCluster.until(server::logTail, () -> server.put(path, "") == 200);
     }
 
     /// In a container that has only the agent's address.

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster of one server at a time, which keeps its snapshots in a directory.
 abstract class WithSnapshots {
 
+    static final String QUICK_ELECTION = "\"performance\": {\"raft_multiplier\": 1}, ";
+
     private static final String CHECKS = "/v1/health/checks/consul-snapshot";
 
     @TempDir
@@ -38,8 +40,7 @@ abstract class WithSnapshots {
     /// @param configuration members of Consul's configuration, each with a comma behind it
     void prepare(String configuration) {
         cluster = LocalCluster.ofBuiltLauncher(directory, List.of(subnet.address(1)));
-        String quickElection = "\"performance\": {\"raft_multiplier\": 1}, ";
-        variables.putAll(cluster.variables(configuration + quickElection, subnet.addresses(1, 2)));
+        variables.putAll(cluster.variables(configuration + QUICK_ELECTION, subnet.addresses(1, 2)));
         variables.put("CONSUL_QUORUM_RECOVERY", "off");
         variables.put("CONSUL_SNAPSHOT_URL", "file://" + cluster.share("store"));
     }

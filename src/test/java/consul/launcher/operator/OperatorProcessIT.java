@@ -36,8 +36,13 @@ final class OperatorProcessIT {
 
     @Test
     void answersACallAndEndsWithItsInput() throws IOException {
-        Message assignment =
-                new Message.Assignment(Map.of("CONSUL_DATA_DIR", home.toString()), "", "eu-west-1", "", Instant.EPOCH);
+        Message assignment = new Message.Assignment(
+                Map.of("CONSUL_DATA_DIR", home.toString()),
+                "",
+                "eu-west-1",
+                "",
+                Message.ServerSetup.NONE,
+                Instant.EPOCH);
         Need need = new Need(Need.Cause.STARTING, Instant.EPOCH);
         // No tag is set, so EC2 isn't asked.
         Message call = new Message.Call(Duty.FIND_SERVERS, need, 0, Optional.empty(), Json.newObject());
@@ -71,7 +76,8 @@ final class OperatorProcessIT {
                 }
             };
             Map<String, String> variables = Map.of("CONSUL_DATA_DIR", home.toString(), "CONSUL_HTTP_ADDR", own.url());
-            Message assignment = new Message.Assignment(variables, own.name, "eu-west-1", own.id, Instant.EPOCH);
+            Message assignment = new Message.Assignment(
+                    variables, own.name, "eu-west-1", own.id, Message.ServerSetup.NONE, Instant.EPOCH);
             Need need = new Need(Need.Cause.NO_LEADER, Instant.EPOCH);
             Message call = new Message.Call(Duty.QUORUM, need, 0, Optional.empty(), Json.newObject());
             Path input = Files.write(

@@ -3,6 +3,8 @@ package consul.launcher.testkit;
 import consul.launcher.host.process.AgentControl;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Stands in for the supervisor, and lists what it is asked to do with Consul.
@@ -34,7 +36,7 @@ public final class RecordedControl implements AgentControl {
     }
 
     @Override
-    public void resumeWithout(String word) {
-        actions.add("start without " + word);
+    public void resumeWithout(Set<String> words) {
+        actions.add("start without " + new TreeSet<>(words));
     }
 }

@@ -85,7 +85,7 @@ abstract class WithWatch {
         }
 
         @Override
-        public void resumeWithout(String word) {
+        public void resumeWithout(Set<String> words) {
             resume();
         }
     };
@@ -175,7 +175,8 @@ abstract class WithWatch {
                         LeaveSignals.of(ExplicitSettings.of(arguments), role == AgentRole.SERVER),
                         Optional.of(new TerminationNotices(MetadataSettings.from(environment))),
                         directory),
-                new WatchedAgent.ServerStart(/* isNewNode= */ false, /* defersBootstrap= */ false),
+                new WatchedAgent.ServerStart(
+                        /* isNewNode= */ false, /* defersBootstrap= */ false, /* mayRestore= */ false),
                 (_, _) -> {},
                 () -> now);
     }

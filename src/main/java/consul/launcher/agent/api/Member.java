@@ -117,6 +117,11 @@ public record Member(String name, String address, int port, Status status, Map<S
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
+    /// The port in `ip:port`.
+    public static int port(String hostAndPort) {
+        return Integer.parseInt(hostAndPort.substring(hostAndPort.lastIndexOf(':') + 1));
+    }
+
     /// The node's id, which is a server's raft id.
     public Optional<String> id() {
         return Optional.ofNullable(tags.get("id")).filter(id -> !id.isEmpty());

@@ -24,6 +24,11 @@ public record AgentArguments(
     /// every flag and file, including `-bootstrap-expect`.
     public static final String NO_BOOTSTRAP = "-hcl=bootstrap_expect=0";
 
+    /// As [#NO_BOOTSTRAP], for a server with `-bootstrap`.
+    public static final String NO_BOOTSTRAP_MODE = "-hcl=bootstrap=false";
+
+    public static final Set<String> DEFERRALS = Set.of(NO_BOOTSTRAP, NO_BOOTSTRAP_MODE);
+
     private static final Set<String> HELP = Set.of("-h", "-help", "--help");
 
     /// @param name without dashes

@@ -190,6 +190,10 @@ public final class ExplicitSettings {
         return port("-" + name.replace('_', '-') + "-port", "ports." + name, otherwise);
     }
 
+    public int rpcPort() {
+        return port("server", 8300);
+    }
+
     public int gossipPort() {
         return port("serf_lan", 8301);
     }

@@ -85,6 +85,11 @@ final class SerfSnapshot {
         return creator;
     }
 
+    /// The address at which the [#creator] was last seen.
+    Optional<String> creatorsHost() {
+        return creator.map(alive::get).map(AliveEntry::host);
+    }
+
     /// Whether the agent left the pool when it last ran.
     boolean hasLeft() {
         return hasLeft;

@@ -134,6 +134,11 @@ public final class StoredNode {
         return IpAddress.parse(address).map(Set::of).orElse(Set.of());
     }
 
+    /// The address that a new agent advertises; empty if serf's file doesn't show which member the agent is.
+    public Optional<String> advertisedHost() {
+        return SerfSnapshot.read(lanFile).creatorsHost();
+    }
+
     /// The addresses of members that were alive when the agent last ran, which may include its own.
     public List<String> liveMembers(int limit) {
         return SerfSnapshot.read(lanFile).hosts().distinct().limit(limit).toList();

@@ -20,7 +20,9 @@ public record ConsulVersion(int major, int minor, int patch) {
     public static final ConsulVersion NEWEST = new ConsulVersion(2, 1, 1);
 
     private static final List<String> COMMAND = List.of("consul", "version");
-    private static final Pattern OUTPUT = Pattern.compile("Consul v([0-9]{1,4})\\.([0-9]{1,4})\\.?([0-9]{0,4})");
+    private static final String NUMBERS = "([0-9]{1,4})\\.([0-9]{1,4})\\.?([0-9]{0,4})";
+    private static final Pattern RELEASE = Pattern.compile("^" + NUMBERS);
+    private static final Pattern OUTPUT = Pattern.compile("Consul v" + NUMBERS);
 
     /// @param release three numbers, such as `2.1.1`
     static ConsulVersion of(String release) {
@@ -32,17 +34,25 @@ public record ConsulVersion(int major, int minor, int patch) {
     /// Runs `consul version`. Empty if that fails; the start reports a Consul that can't be run.
     public static Optional<ConsulVersion> ask(CommandRunner runner) {
         try {
-            Matcher version = OUTPUT.matcher(runner.run(COMMAND).output());
-            if (!version.find()) {
-                return Optional.empty();
-            }
-            int major = Integer.parseInt(version.group(1));
-            int minor = Integer.parseInt(version.group(2));
-            int patch = version.group(3).isEmpty() ? 0 : Integer.parseInt(version.group(3));
-            return Optional.of(new ConsulVersion(major, minor, patch));
+            return find(OUTPUT.matcher(runner.run(COMMAND).output()));
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /// Reads a version as an agent reports it, such as `1.21.0+ent`.
+    public static Optional<ConsulVersion> parse(String text) {
+        return find(RELEASE.matcher(text));
+    }
+
+    private static Optional<ConsulVersion> find(Matcher version) {
+        if (!version.find()) {
+            return Optional.empty();
+        }
+        int major = Integer.parseInt(version.group(1));
+        int minor = Integer.parseInt(version.group(2));
+        int patch = version.group(3).isEmpty() ? 0 : Integer.parseInt(version.group(3));
+        return Optional.of(new ConsulVersion(major, minor, patch));
     }
 
     /// As [#ask], but assumes the newest Consul if the binary doesn't report its version.
@@ -85,6 +95,11 @@ public record ConsulVersion(int major, int minor, int patch) {
 
     public boolean has(ConsulTrait trait) {
         return trait.isIn(this);
+    }
+
+    /// Whether its major or minor version is higher.
+    public boolean isOfNewerSeriesThan(ConsulVersion other) {
+        return other.isBefore(new ConsulVersion(major, minor, 0));
     }
 
     boolean isBefore(ConsulVersion other) {

@@ -67,7 +67,7 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             if (confirmation == Confirmation.ASK) {
                 UndoCopy undo = UndoCopy.of(context, access, agent);
                 context.print(undo.announcement());
-                confirm("Type the datacenter's name to go on: ", datacenter);
+                confirm(context, "Type the datacenter's name to go on: ", datacenter);
                 // After the question, so that the copy has what was written while it was open.
                 saveOrConfirmAgain(undo, archive.size(), mayWrite(agent), datacenter);
             }
@@ -124,11 +124,14 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             context.printLaidOut(lines);
         } catch (SnapshotException e) {
             context.print("The present state can't be saved: " + e.getMessage());
-            confirm("The restore then can't be undone. Type the datacenter's name again to go on: ", datacenter);
+            confirm(
+                    context,
+                    "The restore then can't be undone. Type the datacenter's name again to go on: ",
+                    datacenter);
         }
     }
 
-    private void confirm(String question, String datacenter) {
+    static void confirm(LauncherContext context, String question, String datacenter) {
         if (!context.isConfirmed(question, datacenter)) {
             throw new LaunchException(
                     LaunchException.FAILED, "nothing was changed: type the datacenter's name, or confirm with --yes");

@@ -112,7 +112,7 @@ record SnapshotAccess(LauncherContext context, SnapshotStore store) {
     SnapshotArchive fetch(StoredSnapshot snapshot, LocalCopy copy) throws SnapshotException {
         ProgressLine progress = new ProgressLine(context);
         progress.at("fetching " + SnapshotText.bytes(snapshot.size()), 0);
-        SnapshotArchive archive = store.get(snapshot, copy.file());
+        SnapshotArchive archive = store.get(snapshot.name(), copy.file());
         progress.clear();
         return archive;
     }

@@ -1,9 +1,12 @@
 package consul.launcher.cli.snapshot;
 
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.cli.terminal.Confirmation;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.context.TargetAgent;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -107,10 +110,16 @@ public record SnapshotCommand(LauncherContext context) {
                             description = "Keep the snapshot's sessions and raft index.")
                     boolean asIs,
             @Mixin Selection selection)
-            throws IOException {
+            throws IOException, InterruptedException {
         ImportedSnapshot.refuse(selection.name, "restore", context.settings().snapshot());
         Confirmation confirmation = yes ? Confirmation.GIVEN : Confirmation.ASK;
         ManualRestore.Content content = asIs ? ManualRestore.Content.AS_STORED : ManualRestore.Content.PREPARED;
-        new ManualRestore(context, SnapshotAccess.open(context)).run(selection.name, confirmation, content);
+        SnapshotAccess access = SnapshotAccess.open(context);
+        var files = new LauncherFiles(TargetAgent.find(context).dataDirectory());
+        if (new BootstrapReport(files).read(context.clock().instant()).isPresent()) {
+            new WaitingServerRestore(context, access, files).run(selection.name, confirmation, content);
+        } else {
+            new ManualRestore(context, access).run(selection.name, confirmation, content);
+        }
     }
 }

@@ -17,9 +17,11 @@ public enum Duty {
     TERMINATION_HOOK(Duration.ofMinutes(2)),
     /// Creates the agent's and the default ACL token.
     TOKENS(Duration.ofMinutes(2)),
-    /// Bootstraps a new cluster, learns the servers' instances, and recovers a lost quorum. One step may copy the raft
-    /// directory.
+    /// Bootstraps or restores a new cluster, learns the servers' instances, and recovers a lost quorum. One step may
+    /// copy the raft directory, or fetch a snapshot.
     QUORUM(Duration.ofMinutes(25)),
+    /// Bootstraps or restores a new cluster, for a server without [#QUORUM].
+    BOOTSTRAP(Duration.ofMinutes(25)),
     /// Takes snapshots. One step may transfer gigabytes.
     SNAPSHOT(Duration.ofHours(2));
 

@@ -17,8 +17,22 @@ public sealed interface Message {
     /// @param nodeId the agent's `-node-id`, if it has that flag
     /// @param clockOrigin of the launcher's [SteadyClock], so that both processes have the same time
     record Assignment(
-            Map<String, String> variables, String instanceId, String region, String nodeId, Instant clockOrigin)
+            Map<String, String> variables,
+            String instanceId,
+            String region,
+            String nodeId,
+            ServerSetup server,
+            Instant clockOrigin)
             implements Message {}
+
+    /// What a new server's operator needs to bootstrap or restore a cluster.
+    ///
+    /// @param waitsForEarlierCluster whether the server has the safeguard "wait before a bootstrap"
+    /// @param isSecondary whether another datacenter is the primary one
+    record ServerSetup(int rpcPort, boolean waitsForEarlierCluster, boolean isSecondary) {
+        /// For an operator that only searches for servers.
+        public static final ServerSetup NONE = new ServerSetup(0, false, false);
+    }
 
     /// Asks for one step of a duty.
     ///

@@ -36,6 +36,9 @@ public final class MessageCodec {
                 json.put("instanceId", assignment.instanceId());
                 json.put("region", assignment.region());
                 json.put("nodeId", assignment.nodeId());
+                json.put("rpcPort", assignment.server().rpcPort());
+                json.put("waitsForEarlierCluster", assignment.server().waitsForEarlierCluster());
+                json.put("isSecondary", assignment.server().isSecondary());
                 json.put("clockOrigin", assignment.clockOrigin().toString());
             }
             case Call call -> {
@@ -102,6 +105,10 @@ public final class MessageCodec {
                 Json.text(json, "instanceId"),
                 Json.text(json, "region"),
                 Json.text(json, "nodeId"),
+                new Message.ServerSetup(
+                        (int) Json.number(json, "rpcPort"),
+                        Json.flag(json, "waitsForEarlierCluster"),
+                        Json.flag(json, "isSecondary")),
                 Instant.parse(Json.text(json, "clockOrigin")));
     }
 

@@ -54,6 +54,11 @@ public record FailSafe(Settings settings) {
         return !usesS3 || allowsService(Variables.AWS_ENDPOINT_URL_S3);
     }
 
+    /// Whether a server without raft data looks into the store before it bootstraps a cluster.
+    public boolean restoresSnapshots() {
+        return takesSnapshots() && settings.snapshot().restore() != RecoveryMode.OFF;
+    }
+
     /// How long after a stop signal Consul is killed.
     public Duration killTimeout() {
         return settings.environment().isWrong(Variables.CONSUL_STOP_TIMEOUT)

@@ -2,6 +2,7 @@ package consul.launcher.host.process;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 
 /// Stops a supervised Consul and starts it again, while the launcher keeps running. The default methods are
 /// those of a Consul whose process is out of reach.
@@ -17,8 +18,8 @@ public interface AgentControl {
     /// @throws IOException if it can't be started; the launcher ends then
     void resume() throws IOException;
 
-    /// As [#resume], but leaves one argument out of the command, for this start only.
-    void resumeWithout(String word) throws IOException;
+    /// As [#resume], but leaves these arguments out of the command, for this start only.
+    void resumeWithout(Set<String> words) throws IOException;
 
     /// Consul's process id; empty while none runs.
     default Optional<Long> pid() {

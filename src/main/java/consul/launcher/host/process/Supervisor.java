@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -139,10 +140,10 @@ public final class Supervisor implements AgentControl {
     }
 
     @Override
-    public void resumeWithout(String word) throws IOException {
+    public void resumeWithout(Set<String> words) throws IOException {
         ProcessBuilder process = prepareRestart();
         process.command(
-                process.command().stream().filter(it -> !it.equals(word)).toList());
+                process.command().stream().filter(it -> !words.contains(it)).toList());
         await(request -> onResume(process, request));
     }
 

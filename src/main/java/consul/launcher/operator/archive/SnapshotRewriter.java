@@ -52,10 +52,7 @@ public final class SnapshotRewriter {
     private State copyState(BufferedSource state, BufferedSink out) throws IOException {
         Counter counter = new Counter(out);
         HashingSink hashed = HashingSink.sha256(counter);
-        BufferedSink filtered = Okio.buffer(hashed);
-        SessionFilter.Ended ended = new SessionFilter(state, filtered, index).copy();
-        RootsIndex.append(filtered, index);
-        filtered.emit();
+        SessionFilter.Ended ended = RestoredState.filter(state, index, Okio.buffer(hashed));
         return new State(counter.bytes, hashed.hash(), ended);
     }
 

@@ -3,6 +3,8 @@ package consul.launcher.operator.bootstrap;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.protocol.Message;
+import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.operator.aws.AwsFailure;
@@ -42,13 +44,29 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     /// @param joinsByTagOnly whether Consul has no host name or address to join
     /// @param joinsOtherTag whether Consul joins another tag than the one that the launcher watches
     /// @param hasOwnGroup whether the servers' autoscaling groups are known to hold only servers
-    public record Goal(int servers, boolean joinsByTagOnly, boolean joinsOtherTag, boolean hasOwnGroup) {
-        public static Goal of(Settings settings) {
+    /// @param canAskEc2 whether the server has a tag, and knows its instance
+    /// @param waitsForEarlierCluster false if the bootstrap is deferred only for a restore, so that an empty store
+    ///     lets Consul bootstrap as it would by itself
+    public record Goal(
+            int servers,
+            boolean joinsByTagOnly,
+            boolean joinsOtherTag,
+            boolean hasOwnGroup,
+            boolean canAskEc2,
+            boolean waitsForEarlierCluster) {
+
+        public static Goal of(Settings settings, Message.Assignment assignment) {
+            boolean canAskEc2 = settings.agent().tag().isPresent()
+                    && !assignment.instanceId().isEmpty()
+                    && new FailSafe(settings).allowsAws();
             return new Goal(
-                    settings.agent().bootstrapExpect().orElse(0),
+                    // A server with -bootstrap expects only itself.
+                    Math.max(1, settings.agent().bootstrapExpect().orElse(0)),
                     settings.agent().retryJoin().isEmpty(),
                     settings.environment().has(Variables.CONSUL_LAUNCHER_OTHER_TAG),
-                    settings.hooks().impliesServerGroup());
+                    settings.hooks().impliesServerGroup(),
+                    canAskEc2,
+                    assignment.server().waitsForEarlierCluster());
         }
     }
 
@@ -56,7 +74,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     ///
     /// @param unknown the instances that are no longer waited for, or EC2; empty if an earlier cluster is ruled
     ///     out
-    record Permit(Set<String> unknown) {}
+    public record Permit(Set<String> unknown) {}
 
     /// Why the bootstrap is blocked.
     record Reason(String what, String nextStep) implements Obstacle {
@@ -75,6 +93,10 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                 "if it ran a server, start that server, or let it be reached from here; if it has no data, take the"
                         + " tag off it. A client there ends the wait only without TLS. See \"The first bootstrap\" in "
                         + Docs.page("recovery.md"));
+    }
+
+    BootstrapFindings find() {
+        return new BootstrapFindings(facts, probes, !serversWithData().isEmpty(), decide());
     }
 
     Decision<Permit> decide() {
@@ -227,6 +249,9 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     }
 
     private Duration patienceWithEc2() {
+        if (!goal.canAskEc2()) {
+            return Duration.ZERO;
+        }
         if (goal.joinsOtherTag() && facts.ec2().tagged() instanceof Instances) {
             // This instance lacks the launcher's tag.
             return Duration.ZERO;

@@ -5,7 +5,6 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.BootstrapReport.Cause;
 import consul.launcher.agent.data.BootstrapReport.Wait;
-import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.time.Durations;
@@ -27,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Polls the [BootstrapPolicy] for a server whose bootstrap is deferred, and has Consul restarted once the server may
-/// bootstrap.
+/// bootstrap, unless the [Restorer] has a snapshot for the new cluster.
 public final class BootstrapWatch {
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -44,6 +43,7 @@ public final class BootstrapWatch {
     private final ConsulControl consul;
     private final RecoveryEvidence evidence;
     private final BootstrapReport report;
+    private final Restorer restorer;
 
     private Instant attemptEnds = Instant.MIN;
     private Instant nextPoll = Instant.MIN;
@@ -56,32 +56,55 @@ public final class BootstrapWatch {
             ClusterObserver observer,
             ConsulControl consul,
             RecoveryEvidence evidence,
-            BootstrapReport report) {
+            BootstrapReport report,
+            Restorer restorer) {
         this.goal = goal;
         this.observer = observer;
         this.consul = consul;
         this.evidence = evidence;
         this.report = report;
+        this.restorer = restorer;
     }
 
-    /// Whether Consul was restarted to bootstrap, and hasn't opened its API or has just bootstrapped.
+    /// Whether this server takes part in a restore, or Consul was restarted to bootstrap, and hasn't opened its API or
+    /// has just bootstrapped.
     public boolean isUnderWay() {
-        return now().isBefore(attemptEnds) && !hasNoPeers();
+        return restorer.followsPlan() || (now().isBefore(attemptEnds) && !hasNoPeers());
     }
 
     /// Called every second.
     public void poll(Step step) throws IOException {
-        if (now().isBefore(attemptEnds) || !isPollDue() || !hasNoPeers()) {
+        restorer.poll(step);
+        if (now().isBefore(attemptEnds) || restorer.isMoving() || !isPollDue()) {
             return;
         }
-        RecoveryFacts facts = evidence.gather();
+        if (!restorer.followsPlan() && !hasNoPeers()) {
+            return;
+        }
+        BootstrapFindings findings = find(step);
+        switch (restorer.consider(findings, step)) {
+            case NOTHING_TO_RESTORE -> act(withoutNeedlessWait(findings.decision()), step);
+            case AWAITS_PERMIT -> act(findings.decision(), step);
+            case REPORTED -> watchClosely(step);
+        }
+    }
+
+    private BootstrapFindings find(Step step) throws IOException {
+        RecoveryFacts facts = evidence.gather(restorer.readStore());
         aliveServers = countAlive(facts.members());
         Instant afterPause = now().plus(Durations.backoff(FIRST_PAUSE, LONGEST_PAUSE, polls));
         nextPoll = Collections.min(List.of(afterPause, facts.nextProofAt()));
         polls++;
 
-        var policy = new BootstrapPolicy(facts, probe(facts), goal, step.need().since());
-        Decision<Permit> decision = policy.decide();
+        return new BootstrapPolicy(facts, probe(facts), goal, step.need().since()).find();
+    }
+
+    private Decision<Permit> withoutNeedlessWait(Decision<Permit> decision) {
+        boolean goesOn = !goal.waitsForEarlierCluster() && !(decision instanceof Decision.Nothing);
+        return goesOn ? new Decision.Do<>(new Permit(Set.of())) : decision;
+    }
+
+    private void act(Decision<Permit> decision, Step step) throws IOException {
         if (!(decision instanceof Decision.Blocked)) {
             blockedSince = Optional.empty();
         }
@@ -154,12 +177,8 @@ public final class BootstrapWatch {
         facts.ec2().tagged().instancesOrNone().stream()
                 .filter(instance -> !instance.isAtAny(answered))
                 .forEach(instance -> instance.primaryAddress().ifPresent(addresses::add));
-        int port = facts.self().map(BootstrapWatch::rpcPortOf).orElse(RPC_PORT);
+        int port = facts.self().map(self -> Member.port(self.address())).orElse(RPC_PORT);
         return observer.agents().probe(addresses, port, PROBE_LIMIT);
-    }
-
-    private static int rpcPortOf(AgentReport server) {
-        return Integer.parseInt(server.address().substring(server.address().lastIndexOf(':') + 1));
     }
 
     private void bootstrap(Permit permit, Step step) throws IOException {
@@ -167,7 +186,9 @@ public final class BootstrapWatch {
         if (!hasNoPeers()) {
             return;
         }
-        if (permit.unknown().isEmpty()) {
+        if (!goal.waitsForEarlierCluster()) {
+            step.info("the store has no snapshot: restarting Consul, which bootstraps a new cluster");
+        } else if (permit.unknown().isEmpty()) {
             step.info("no earlier cluster can exist: restarting Consul, which bootstraps a new one");
         } else {
             String line = "restarting Consul, which bootstraps a new cluster, although an earlier one can't be ruled"

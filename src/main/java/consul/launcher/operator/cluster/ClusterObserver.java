@@ -54,15 +54,18 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
     ///
     /// @param knownInstances further instances whose state is wanted; a name that is no instance id is left out
     public ClusterFacts poll(LocalAgentAnswers own, Set<String> knownInstances, Limits limits) {
-        return askAgents(own, askEc2(own, knownInstances, limits), limits);
+        return askAgents(own, askEc2(own, knownInstances, Set.of(), limits), limits);
     }
 
     /// The first half of [#poll].
-    public Ec2Answers askEc2(LocalAgentAnswers own, Set<String> knownInstances, Limits limits) {
+    ///
+    /// @param further instances whose state is wanted, although no server was seen on them
+    public Ec2Answers askEc2(LocalAgentAnswers own, Set<String> knownInstances, Set<String> further, Limits limits) {
         Instant end = clock.instant().plus(limits.ec2());
         DescribeInstancesResult tagged = withoutClients(ec2.tagged(limits.ec2()), own, knownInstances);
 
         Set<String> ids = new TreeSet<>(knownInstances);
+        ids.addAll(further);
         ids.add(instanceId);
         tagged.instancesOrNone().forEach(instance -> ids.add(instance.id()));
         own.servers().forEach(server -> ids.add(server.name()));

@@ -93,9 +93,14 @@ public final class RecoveryEvidence {
 
     /// @throws IOException if the data directory can't be read
     public RecoveryFacts gather() throws IOException {
+        return gather(Set.of());
+    }
+
+    /// @param further instances whose state is wanted too
+    public RecoveryFacts gather(Set<String> further) throws IOException {
         askLocalAgent();
         learnFromOwnId();
-        Ec2Answers round = observer.askEc2(own, knownInstances(), ClusterObserver.Limits.USUAL);
+        Ec2Answers round = observer.askEc2(own, knownInstances(), further, ClusterObserver.Limits.USUAL);
         // Between the two halves, so that a slow EC2 and slow agents don't add up to a gap in the watch.
         pollLeader();
         ClusterFacts seen = observer.askAgents(own, round, ClusterObserver.Limits.USUAL);

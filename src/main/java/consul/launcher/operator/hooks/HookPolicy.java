@@ -52,7 +52,10 @@ final class HookPolicy {
                 : keepWaiting("this server is no voter yet", waited);
     }
 
-    static Decision<Answer> terminating(Need.Cause cause, Duration waited) {
+    static Decision<Answer> terminating(Need.Cause cause, boolean isRestoreBlocked, Duration waited) {
+        if (isRestoreBlocked) {
+            return complete("this server has no cluster to leave, since its restore is blocked");
+        }
         if (cause == Need.Cause.LEFT) {
             return complete("this server has left the cluster");
         }

@@ -70,7 +70,7 @@ public final class HookTask implements Task {
         Duration waited = Duration.between(step.need().since(), clock.instant());
         Decision<HookPolicy.Answer> decision = isLaunch(step)
                 ? decideLaunch(waited)
-                : HookPolicy.terminating(step.need().cause(), waited);
+                : HookPolicy.terminating(step.need().cause(), isRestoreBlocked(), waited);
         if (decision instanceof Decision.Do(HookPolicy.Answer answer)) {
             return send(answer, waited, step);
         }

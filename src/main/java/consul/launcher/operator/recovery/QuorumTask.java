@@ -6,10 +6,11 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.protocol.Need;
 import consul.launcher.common.protocol.Next;
-import consul.launcher.common.settings.Settings;
+import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.blockers.RecoveryBlockersLog;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
 import consul.launcher.operator.bootstrap.BootstrapWatch;
+import consul.launcher.operator.bootstrap.Restorer;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryEvidence;
 import consul.launcher.operator.ledger.LedgerFile;
@@ -43,15 +44,18 @@ public final class QuorumTask implements Task {
     private @Nullable OutageWatch outage;
 
     public QuorumTask(
-            Settings settings,
+            RecoverySettings settings,
+            BootstrapPolicy.Goal goal,
+            Restorer restorer,
             ClusterObserver observer,
             LauncherFiles files,
             NewerSnapshotSearch.Store store,
             ConsulControl consul,
             Log log) {
         this(new RecoveryContext(
-                settings.recovery(),
-                BootstrapPolicy.Goal.of(settings),
+                settings,
+                goal,
+                restorer,
                 observer,
                 QuorumPolicy::decide,
                 files,
@@ -70,8 +74,8 @@ public final class QuorumTask implements Task {
         this.verifier = new RecoveryPlanVerifier(context, evidence, reporter);
         this.preparation = new RecoveryPreparation(context, evidence, verifier, blockersLog);
         this.bootstrapReport = new BootstrapReport(context.files());
-        this.bootstrap =
-                new BootstrapWatch(context.goal(), context.observer(), context.consul(), evidence, bootstrapReport);
+        this.bootstrap = new BootstrapWatch(
+                context.goal(), context.observer(), context.consul(), evidence, bootstrapReport, context.restorer());
     }
 
     @Override

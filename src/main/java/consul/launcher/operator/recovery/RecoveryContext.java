@@ -6,6 +6,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
+import consul.launcher.operator.bootstrap.Restorer;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.raft.RaftCopier;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 record RecoveryContext(
         RecoverySettings settings,
         BootstrapPolicy.Goal goal,
+        Restorer restorer,
         ClusterObserver observer,
         Function<RecoveryFacts, Decision<RecoveryPlan>> policy,
         LauncherFiles files,

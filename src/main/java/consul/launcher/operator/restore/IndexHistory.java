@@ -55,11 +55,15 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
         Instant now = clock.instant();
         Known known = read(snapshot, now);
         long index = RestoreIndex.of(known.reached(), known.rate(), target, now);
+        warnAbove32Bits(index);
+        return index;
+    }
+
+    public void warnAbove32Bits(long index) {
         if (index > Integer.MAX_VALUE) {
             log.warn("the restore raises the raft index to " + index + ", and clients that keep it in 32 bits fail"
                     + " above " + Integer.MAX_VALUE + ": see " + Docs.page("snapshots.md"));
         }
-        return index;
     }
 
     /// The index for a restore before a new cluster's first election. It may need more than 32 bits.

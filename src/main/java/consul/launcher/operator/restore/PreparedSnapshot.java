@@ -30,8 +30,7 @@ public record PreparedSnapshot(Path file, OptionalLong raisedIndex, String chang
             SessionFilter.Ended ended = new SnapshotRewriter(index).copy(verified, copy);
             return new PreparedSnapshot(copy, OptionalLong.of(index), describe(ended, index));
         } catch (UnknownFormatException e) {
-            log.warn("the format of snapshot " + name + " isn't understood (" + e.getMessage() + "), so it is restored"
-                    + " as it is: locks that have ended may come back, and the raft index may go back");
+            log.warn(describeUnknownFormat(name, e) + ", and the raft index may go back");
             return asItIs(verified);
         } catch (IOException e) {
             throw new SnapshotException("can't write the snapshot's copy without sessions to " + copy + " ("
@@ -43,7 +42,12 @@ public record PreparedSnapshot(Path file, OptionalLong raisedIndex, String chang
         return new PreparedSnapshot(verified, OptionalLong.empty(), "the snapshot's sessions and raft index were kept");
     }
 
-    private static String describe(SessionFilter.Ended ended, long index) {
+    static String describeUnknownFormat(SnapshotName name, UnknownFormatException cause) {
+        return "the format of snapshot " + name + " isn't understood (" + cause.getMessage() + "), so it is restored"
+                + " as it is: locks that have ended may come back";
+    }
+
+    static String describe(SessionFilter.Ended ended, long index) {
         return "sessions ended: " + ended.sessions() + " (keys released: " + ended.releasedKeys() + ", keys deleted: "
                 + ended.deletedKeys() + ", prepared queries deleted: " + ended.deletedQueries()
                 + "); the raft index goes on above " + index;

@@ -1,64 +1,106 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.common.log.Docs;
 import consul.launcher.operator.task.Obstacle;
 
-/// Why no snapshot is restored, and what the user can do next.
-public record RestoreObstacle(String what, String nextStep) implements Obstacle {
+/// Why a new cluster has no leader although a bootstrap would be allowed, and what the user can do next.
+///
+/// @param isOtherServersTurn whether it usually passes within seconds, when the other new servers have done their part
+public record RestoreObstacle(String what, String nextStep, boolean isOtherServersTurn) implements Obstacle {
 
     public static final String RESTORE_LATEST =
             "run 'consul-launcher snapshot restore latest', which erases all that this"
                     + " cluster holds, after saving a copy";
 
+    private static final String BY_HAND = "run 'consul-launcher snapshot restore' on one of the new servers";
+    private static final String BY_NAME = "run 'consul-launcher snapshot restore NAME' on one of the new servers";
+
+    private static final String EMPTY =
+            "for an empty cluster, set CONSUL_SNAPSHOT_RESTORE=off or a CONSUL_SNAPSHOT_URL of its own";
+
+    private static final String IF_LOST = "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is"
+            + " lost, delete the file 'cluster' in the store, and " + BY_HAND;
+
+    private static final String START_OR_END = "see the log of {}, and start its server if that doesn't run. If it is"
+            + " gone for good, terminate its instance, or delete its file 'restoring-…' in the store";
+
+    static final RestoreObstacle UNREADABLE = new RestoreObstacle(
+            "the store can't be read, and may have the snapshots of a lost cluster",
+            "fix that error, and this goes on by itself; to start an empty cluster without that, set"
+                    + " CONSUL_SNAPSHOT_RESTORE=off");
+
+    static final RestoreObstacle FAILED =
+            new RestoreObstacle("a step has failed", "fix that error, and this goes on by itself");
+
+    static final RestoreObstacle RUNNING_CLUSTER = new RestoreObstacle(
+            "another cluster may still add to these snapshots: nothing shows that its servers ({}) are lost",
+            "if those are this cluster's, start them, which loses nothing, or terminate their instances. Otherwise "
+                    + IF_LOST);
+
+    static final RestoreObstacle OTHER_SCOPE = new RestoreObstacle(
+            "the snapshots are those of a cluster with another tag or region, with the servers {}", IF_LOST);
+
+    static final RestoreObstacle UNKNOWN_OWNER = new RestoreObstacle(
+            "the store doesn't say whose snapshots it has, so their cluster counts as running until {}",
+            "if it is lost, " + BY_HAND + "; " + EMPTY);
+
     static final RestoreObstacle FOREIGN_DATACENTER = new RestoreObstacle(
             "the store has snapshots of another datacenter, {}",
             "give each datacenter a CONSUL_SNAPSHOT_URL of its own");
-    static final RestoreObstacle OWN_DATA = new RestoreObstacle(
-            "the new cluster has data of its own already: {}",
-            "to keep it, give this cluster a CONSUL_SNAPSHOT_URL of its own; or " + RESTORE_LATEST
-                    + ". With CONSUL_SNAPSHOT_OVERWRITE=true the next restore saves such data and goes on");
-    static final RestoreObstacle NO_TAG = new RestoreObstacle(
-            "no tag is configured, so nobody knows which other instances could hold the lost data",
-            "set TAG_KEY and TAG_VALUE to the tag that every server's instance carries, or " + RESTORE_LATEST);
-    static final RestoreObstacle EC2 = new RestoreObstacle(
-            "EC2 doesn't report which instances could hold the lost data: {}", "fix that error; it is tried again");
-    static final RestoreObstacle OWN_INSTANCE_UNSEEN = new RestoreObstacle(
-            "EC2's answer doesn't show this instance running with the tag, so it isn't about this cluster",
-            "check region and account of AWS_REGION and the credentials, and the tag of '{}'");
-    static final RestoreObstacle MAY_COME_BACK = new RestoreObstacle(
-            "an instance that could hold the lost data is stopped or on its way down",
-            "start {}, which brings the data back without any loss; if you terminate it instead, writes since the"
-                    + " newest snapshot are lost");
-    static final RestoreObstacle NO_ANSWER = new RestoreObstacle(
-            "a server that could hold the lost data doesn't answer",
-            "don't terminate {}, which may only be slow: this is asked again. If it lasts, make Consul there answer at"
-                    + " its HTTP port (" + Docs.runbook("silent-server")
-                    + "); if it is not a server, take the tag off it");
-    static final RestoreObstacle OTHER_CLUSTER = new RestoreObstacle(
-            "a server holds the data of another cluster",
-            "choose the cluster whose data you want; on those of {} that aren't in it, stop Consul and move the data"
-                    + " directory away");
-    static final RestoreObstacle HELD_DATA = new RestoreObstacle(
-            "a server may have been part of the lost cluster: its raft directory wasn't empty, or it began before"
-                    + " the newest snapshot was taken",
-            "check {}; if its data directory has nothing that you need, " + RESTORE_LATEST);
-    static final RestoreObstacle RUNNING_CLUSTER = new RestoreObstacle(
-            "another cluster may still add to these snapshots: nothing shows that its servers ({}) are lost",
-            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if that cluster is lost, wait until its"
-                    + " instances are terminated and it has missed two snapshots, or " + RESTORE_LATEST);
 
-    static final RestoreObstacle OTHER_SCOPE = new RestoreObstacle(
-            "the snapshots are those of a cluster with another tag or region, with the servers {}",
-            "give this cluster a CONSUL_SNAPSHOT_URL of its own. Only if it is to replace that cluster, "
-                    + RESTORE_LATEST);
+    static final RestoreObstacle EARLIER_CLUSTER = new RestoreObstacle(
+            "an instance may still hold newer data than the snapshots: no answer from {}",
+            "with TAG_KEY, TAG_VALUE and answers from EC2 and each tagged instance, this goes on by itself. If all"
+                    + " servers are lost, " + BY_HAND + "; " + EMPTY);
 
-    static final RestoreObstacle CONTESTED = new RestoreObstacle(
-            "another new cluster wants to restore the same snapshots: {}",
-            "stop the one that isn't meant to, or give it a CONSUL_SNAPSHOT_URL of its own");
+    static final RestoreObstacle ADVICE = new RestoreObstacle(
+            "CONSUL_SNAPSHOT_RESTORE=advise, and the store has the snapshots of a lost cluster",
+            "run 'consul-launcher snapshot restore {}' on one of the new servers; " + EMPTY);
+
     static final RestoreObstacle DAMAGED = new RestoreObstacle(
             "the newest snapshot can't be verified: {}",
-            "restore an older one by hand: 'consul-launcher snapshot list', then"
-                    + " 'consul-launcher snapshot restore NAME', which erases all that this cluster holds");
-    static final RestoreObstacle LOCKED =
-            new RestoreObstacle("another server's launcher holds the lock for the restore", "");
+            "choose an older one from 'consul-launcher snapshot list', and " + BY_NAME + "; " + EMPTY);
+
+    static final RestoreObstacle NOT_LOADABLE = new RestoreObstacle(
+            "a server couldn't load the snapshot {}",
+            "see that server's log. To try it again or take an older one, " + BY_NAME);
+
+    static final RestoreObstacle NEWER_CONSUL = new RestoreObstacle(
+            "the newest snapshot is from a newer Consul than these servers run",
+            "go back to that Consul, or run 'consul-launcher snapshot restore {}' on one of the new servers, which"
+                    + " is the newest snapshot that fits");
+
+    static final RestoreObstacle ONLY_NEWER_CONSUL = new RestoreObstacle(
+            "all snapshots are from a newer Consul than these servers run", "go back to that Consul; " + EMPTY);
+
+    static final RestoreObstacle FORMER_TOKENS = new RestoreObstacle(
+            "the snapshot has tokens with other secrets than {}, and a restore would make those work again",
+            "if it is this cluster's, " + BY_HAND + ", and then delete the tokens that must not work; " + EMPTY);
+
+    static final RestoreObstacle HIGH_INDEX = new RestoreObstacle(
+            "the restore would raise the raft index to {}, which can't be undone, and breaks clients that keep it in 32"
+                    + " bits",
+            "if no client does, " + BY_HAND + "; with --as-is it keeps the snapshot's index and sessions");
+
+    static final RestoreObstacle TOO_FEW = new RestoreObstacle(
+            "too few servers are ready to restore",
+            "start the missing servers, and see the others' logs: all need this launcher and this CONSUL_SNAPSHOT_URL",
+            true);
+
+    static final RestoreObstacle NOT_JOINED = new RestoreObstacle(
+            "a new server with the same tag hasn't joined these servers: {}",
+            "let it join, or give its cluster a tag and a CONSUL_SNAPSHOT_URL of its own; or " + BY_HAND,
+            true);
+
+    static final RestoreObstacle OTHER_PLAN =
+            new RestoreObstacle("{} has begun a restore without this server", START_OR_END, true);
+
+    static final RestoreObstacle NOT_LOADED = new RestoreObstacle("{} hasn't loaded the snapshot", START_OR_END, true);
+
+    static final RestoreObstacle OTHER_STATE = new RestoreObstacle(
+            "{} has made another state of the same snapshot",
+            "start all servers with one image, and with empty data directories");
+
+    private RestoreObstacle(String what, String nextStep) {
+        this(what, nextStep, false);
+    }
 }

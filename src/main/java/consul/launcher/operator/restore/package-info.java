@@ -1,4 +1,4 @@
-/// What a restore of a snapshot needs. Start reading at [PreparedSnapshot].
+/// Restores a lost cluster before its first election. Start reading at [RestoreWatch].
 @NullMarked
 package consul.launcher.operator.restore;
 

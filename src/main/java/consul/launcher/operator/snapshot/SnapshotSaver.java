@@ -66,7 +66,7 @@ public record SnapshotSaver(
                 .toList()
                 .reversed();
         for (StoredSnapshot each : expired) {
-            store.delete(each);
+            store.delete(each.name().toString());
         }
         return expired;
     }

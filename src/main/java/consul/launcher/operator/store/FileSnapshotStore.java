@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import okio.Buffer;
 import okio.BufferedSink;
 import okio.HashingSource;
@@ -82,8 +83,8 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     }
 
     @Override
-    public void delete(StoredSnapshot snapshot) throws SnapshotException {
-        Path file = directory.resolve(snapshot.name().toString());
+    public void delete(String name) throws SnapshotException {
+        Path file = directory.resolve(name);
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
@@ -121,8 +122,8 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     ///
     /// @param sha256 the beginning of the checksum that the content must have; empty for any content
     private void write(Path file, Source from, String sha256) throws IOException {
-        Path part = directory.resolve(
-                "." + file.getFileName() + "-" + ProcessHandle.current().pid() + PART);
+        // Not the process id, which is the same in each server's container.
+        Path part = directory.resolve("." + file.getFileName() + "-" + UUID.randomUUID() + PART);
         // The state of a cluster includes its tokens.
         var secret = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {

@@ -62,11 +62,11 @@ final class S3SnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public void delete(StoredSnapshot snapshot) throws SnapshotException {
+    public void delete(String name) throws SnapshotException {
         try {
-            s3.delete(snapshot.name().toString());
+            s3.delete(name);
         } catch (AwsException e) {
-            throw failure("delete " + place + snapshot.name(), e);
+            throw failure("delete " + place + name, e);
         }
     }
 

@@ -30,10 +30,19 @@ public interface SnapshotStore {
     }
 
     static SnapshotStore open(Settings settings, TransferProgress progress) throws SnapshotException {
-        return switch (settings.snapshot()
+        Location location = settings.snapshot()
                 .location()
                 .orElseThrow(() -> new SnapshotException("no place for snapshots is known: set CONSUL_SNAPSHOT_URL"
-                        + " to s3://bucket/prefix or to file:///path"))) {
+                        + " to s3://bucket/prefix or to file:///path"));
+        return open(location, settings, progress);
+    }
+
+    static SnapshotStore open(Location location, Settings settings) {
+        return open(location, settings, (_, _) -> {});
+    }
+
+    private static SnapshotStore open(Location location, Settings settings, TransferProgress progress) {
+        return switch (location) {
             case Location.Directory(Path path) -> new FileSnapshotStore(path);
             case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, progress);
         };
@@ -89,8 +98,7 @@ public interface SnapshotStore {
     void copy(String name, Path to) throws SnapshotException;
 
     /// Copies a snapshot to a file, and verifies it there.
-    default SnapshotArchive get(StoredSnapshot snapshot, Path to) throws SnapshotException {
-        SnapshotName name = snapshot.name();
+    default SnapshotArchive get(SnapshotName name, Path to) throws SnapshotException {
         copy(name.toString(), to);
         String why;
         try {
@@ -109,7 +117,8 @@ public interface SnapshotStore {
                 + "; use an older one ('consul-launcher snapshot list'), and delete this one");
     }
 
-    void delete(StoredSnapshot snapshot) throws SnapshotException;
+    /// Deletes a snapshot or a text, if it exists.
+    void delete(String name) throws SnapshotException;
 
     /// Reads a small text; empty if there is none with this name.
     Optional<String> readText(String name) throws SnapshotException;

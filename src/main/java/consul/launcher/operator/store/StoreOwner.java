@@ -90,11 +90,15 @@ public record StoreOwner(
     ///
     /// @param agent any of the cluster's
     public static Set<String> scopeOf(Settings settings, AgentSelf agent) {
+        return scopeOf(settings, agent.zone().flatMap(AwsRegion::ofZone));
+    }
+
+    public static Set<String> scopeOf(Settings settings, Optional<String> region) {
         Set<String> scope = new HashSet<>();
         settings.agent()
                 .tag()
                 .ifPresent(tag -> scope.add(TAG + URLEncoder.encode(tag.key() + "=" + tag.value(), UTF_8)));
-        agent.zone().flatMap(AwsRegion::ofZone).ifPresent(region -> scope.add(REGION + region));
+        region.ifPresent(name -> scope.add(REGION + name));
         return scope;
     }
 

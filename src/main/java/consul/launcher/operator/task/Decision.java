@@ -30,6 +30,11 @@ public sealed interface Decision<A> {
             subjects = subjects.stream().distinct().sorted().toList();
         }
 
+        /// The obstacle, with its subjects and its detail.
+        public String what() {
+            return withDetail(withSubjects(reason.what()), detail);
+        }
+
         public String nextStep() {
             return withSubjects(reason.nextStep());
         }
@@ -44,7 +49,7 @@ public sealed interface Decision<A> {
             if (onlyWaits()) {
                 return "no " + topic + " yet: " + withSubjects(reason.what());
             }
-            return topic + " blocked: " + withDetail(withSubjects(reason.what()), detail) + NEXT + nextStep();
+            return topic + " blocked: " + what() + NEXT + nextStep();
         }
 
         private String withSubjects(String text) {

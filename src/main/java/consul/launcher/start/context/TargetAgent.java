@@ -104,7 +104,7 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
     /// user expects.
     static List<String> definingArguments(Agent agent) {
         return agent.arguments().stream()
-                .filter(word -> !word.equals(AgentArguments.NO_BOOTSTRAP))
+                .filter(word -> !AgentArguments.DEFERRALS.contains(word))
                 .toList();
     }
 

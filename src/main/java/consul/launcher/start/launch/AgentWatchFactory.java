@@ -17,6 +17,7 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Message;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.MetadataSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
@@ -134,7 +135,8 @@ final class AgentWatchFactory {
                 LeaveSignals.of(explicit, role == AgentRole.SERVER),
                 notices(identity),
                 settings.environment().valueOrDefault(Variables.TMPDIR));
-        var serverStart = new WatchedAgent.ServerStart(isNewNode, plan.defersBootstrap());
+        var serverStart = new WatchedAgent.ServerStart(
+                isNewNode, plan.defersBootstrap(), new FailSafe(settings).restoresSnapshots());
         return new WatchedAgent(
                 profile,
                 client,
@@ -235,9 +237,15 @@ final class AgentWatchFactory {
                 identity.instanceId().orElse(""),
                 identity.region().map(Sourced::value).orElse(""),
                 expectedNode().given().orElse(""),
+                serverSetup(),
                 clock.origin());
         boolean hasRoom = plan.membership().memory() == LaunchPlan.Memory.ENOUGH;
         return OperatorCommand.of(Session.available(settings.environment()), assignment, hasRoom);
+    }
+
+    private Message.ServerSetup serverSetup() {
+        ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
+        return new Message.ServerSetup(explicit.rpcPort(), plan.has(Safeguard.BOOTSTRAP_WAIT), explicit.isSecondary());
     }
 
     private Optional<StatusLine> statusLine(ConsulClient client, LauncherFiles files, ProtectionTracker protections) {

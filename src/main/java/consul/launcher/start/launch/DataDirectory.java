@@ -8,10 +8,13 @@ import consul.launcher.agent.data.DataDamage;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
 import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.settings.FailSafe;
+import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Sourced;
@@ -127,6 +130,7 @@ public final class DataDirectory implements AutoCloseable {
         discardUnfinishedCopies();
         problems(data, plan.membership().identity()).forEach(problem -> log.warn(problem.line()));
         finishInterruptedRecovery();
+        settleInterruptedRestore();
         markNewServer();
         if (plan.role().equals(Optional.of(AgentRole.SERVER))) {
             deleteRestoreService(data, log);
@@ -247,6 +251,23 @@ public final class DataDirectory implements AutoCloseable {
                     "a quorum recovery was cut off and can't be settled: "
                             + (e instanceof FileSystemException ? e.toString() : e.getMessage())
                             + ": see " + Docs.page("recovery.md") + " before Consul is started with " + data);
+        }
+    }
+
+    /// Takes out a restored snapshot that this start doesn't want, or that has ended the container twice.
+    private void settleInterruptedRestore() {
+        if (!Files.isExecutable(data)) {
+            return;
+        }
+        Settings settings = context.settings();
+        Optional<String> store = settings.snapshot()
+                .location()
+                .filter(_ -> plan.defersBootstrap() && new FailSafe(settings).restoresSnapshots())
+                .map(Object::toString);
+        try {
+            new RestoreJournal(new LauncherFiles(data)).cleanUpInterruptedRestore(store, log);
+        } catch (IOException e) {
+            log.warn("can't settle the restore that this server has begun: " + e.getMessage());
         }
     }
 

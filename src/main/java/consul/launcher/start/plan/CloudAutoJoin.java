@@ -99,7 +99,12 @@ public record CloudAutoJoin(
     public ServerSearch askOperator(Discovery discovery, Log log) {
         String region = identity.region().map(Sourced::value).orElse("");
         var assignment = new Message.Assignment(
-                discovery.implied(), "", region, "", SteadyClock.start().origin());
+                discovery.implied(),
+                "",
+                region,
+                "",
+                Message.ServerSetup.NONE,
+                SteadyClock.start().origin());
         OperatorCommand operator =
                 OperatorCommand.of(Session.available(settings.environment()), assignment, hasRoomForOperator);
         return ServerSearch.run(operator, log);

@@ -168,7 +168,7 @@ public record LaunchPlan(
     public boolean defersBootstrap() {
         return invocation.flags().stream()
                 .filter(flag -> !flag.origin().equals(Origin.argument()))
-                .anyMatch(flag -> flag.words().contains(AgentArguments.NO_BOOTSTRAP));
+                .anyMatch(flag -> flag.words().stream().anyMatch(AgentArguments.DEFERRALS::contains));
     }
 
     public List<Flag> flagsFrom(Origin origin) {

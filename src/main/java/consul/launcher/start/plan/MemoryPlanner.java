@@ -126,7 +126,7 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
             variables.addAll(
                     switch (duty) {
                         case QUORUM -> variablesOfQuorum();
-                        case SNAPSHOT -> List.of(Variables.CONSUL_SNAPSHOT_URL);
+                        case SNAPSHOT, BOOTSTRAP -> List.of(Variables.CONSUL_SNAPSHOT_URL);
                         case LAUNCH_HOOK -> List.of(Variables.CONSUL_LAUNCH_HOOK);
                         case TERMINATION_HOOK -> List.of(Variables.CONSUL_TERMINATION_HOOK);
                         case TOKENS -> List.of(environment.formOf(Variables.CONSUL_ACL_MANAGEMENT_TOKEN));

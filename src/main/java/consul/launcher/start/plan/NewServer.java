@@ -10,7 +10,6 @@ import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.FailSafe;
-import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Sourced;
@@ -28,12 +27,10 @@ import java.util.Optional;
 /// @param settings including the tag that the agent's own configuration implies
 record NewServer(ConfiguredAgent agent, Settings settings, Path data) {
 
-    /// Adds node metadata that shows the other servers since when this server's raft directory has been empty. A lost
-    /// cluster is restored only if all servers have this metadata.
+    /// Adds node metadata that shows the other servers since when this server's raft directory has been empty. That
+    /// tells it from an earlier server with the same id.
     Identity withEmptySince(Identity identity, Instant now) {
-        boolean mayRestore =
-                settings.snapshot().restore() != RecoveryMode.OFF && new FailSafe(settings).takesSnapshots();
-        if (!isSupervisedServer() || !mayRestore) {
+        if (!mayRestore()) {
             return identity;
         }
         Optional<Instant> since = new NewServerMark(data).emptySince(now.truncatedTo(ChronoUnit.MILLIS));
@@ -45,14 +42,21 @@ record NewServer(ConfiguredAgent agent, Settings settings, Path data) {
                 AgentSelf.EMPTY_SINCE, new Sourced<>(since.get().toString(), origin));
     }
 
-    /// The flag that keeps Consul from bootstrapping until the operator knows that no earlier cluster can exist. Empty
-    /// if no operator can find that out.
+    /// The flag that keeps Consul from bootstrapping until the operator knows that no earlier cluster can exist, and
+    /// that there is nothing to restore. Empty if no operator finds out either.
     List<Flag> deferralOfBootstrap(Safeguards safeguards) {
-        if (!safeguards.has(Safeguard.BOOTSTRAP_WAIT) || !lacksRaftData()) {
+        boolean isInBootstrapMode = agent.explicit().bootstrap().isPresent();
+        boolean looksIntoStore = mayRestore() && (agent.expectsServers() || isInBootstrapMode);
+        if ((!safeguards.has(Safeguard.BOOTSTRAP_WAIT) && !looksIntoStore) || !lacksRaftData()) {
             return List.of();
         }
         Origin origin = Origin.byDefault("a new server first looks for an earlier cluster");
-        return List.of(Flag.of(origin, AgentArguments.NO_BOOTSTRAP));
+        return List.of(
+                Flag.of(origin, isInBootstrapMode ? AgentArguments.NO_BOOTSTRAP_MODE : AgentArguments.NO_BOOTSTRAP));
+    }
+
+    private boolean mayRestore() {
+        return isSupervisedServer() && new FailSafe(settings).restoresSnapshots();
     }
 
     /// Whether the agent is a server that the launcher watches, and whose command can get further flags.

@@ -69,5 +69,6 @@ public record WatchedAgent(
 
     /// @param isNewNode whether the server started without data, and gets a random node id
     /// @param defersBootstrap whether the server was started so that it can join a cluster, but not bootstrap one
-    public record ServerStart(boolean isNewNode, boolean defersBootstrap) {}
+    /// @param mayRestore whether a new server looks for a lost cluster's snapshots before it bootstraps
+    public record ServerStart(boolean isNewNode, boolean defersBootstrap, boolean mayRestore) {}
 }

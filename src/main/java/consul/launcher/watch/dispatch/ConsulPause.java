@@ -4,6 +4,7 @@ import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.host.process.AgentControl;
@@ -80,7 +81,7 @@ public final class ConsulPause implements ConsulControl {
     public synchronized void restartToBootstrap() throws IOException {
         stop();
         bootstrapsSince = Optional.of(clock.instant());
-        consul.resumeWithout(AgentArguments.NO_BOOTSTRAP);
+        consul.resumeWithout(AgentArguments.DEFERRALS);
         phase = Phase.RUNNING;
     }
 
@@ -126,9 +127,12 @@ public final class ConsulPause implements ConsulControl {
         }
     }
 
-    /// Withdraws the recovery plan if it has made Consul crash. Returns whether Consul should be started again.
+    /// Withdraws the recovery plan or the restored snapshot if it has made Consul crash. Returns whether Consul should
+    /// be started again.
     public boolean consulDied(int exitCode) {
-        return !plan.isEmpty() && fatalPlans.rollBackAfterExit(plan, exitCode);
+        return plan.isEmpty()
+                ? new RestoreJournal(files).rollBackAfterExit(exitCode, log)
+                : fatalPlans.rollBackAfterExit(plan, exitCode);
     }
 
     /// Whether an operator may have written a recovery plan that hasn't been withdrawn.

@@ -1,8 +1,11 @@
 package consul.launcher.watch.dispatch;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
+import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.log.Log;
@@ -15,7 +18,8 @@ import java.util.Optional;
 
 /// The launcher's part of the rule that a cluster is bootstrapped only if no earlier cluster can exist. A server
 /// without raft data runs with `bootstrap_expect` 0 until it has joined a cluster, or until its operator has it
-/// restarted to bootstrap one. This class ends a bootstrap attempt that doesn't succeed, even if the operator has died
+/// restarted to bootstrap one. A restore counts as a part of that bootstrap. This class ends a bootstrap attempt that
+/// doesn't succeed, even if the operator has died
 /// meanwhile.
 public final class DeferredBootstrap {
 
@@ -26,6 +30,7 @@ public final class DeferredBootstrap {
     /// times.
     private static final Duration LONGEST_WAIT_FOR_OPERATOR = Duration.ofMinutes(5);
 
+    private final boolean mayRestore;
     private final String owner;
     private final Agents agents;
     private final ConsulPause consul;
@@ -37,10 +42,18 @@ public final class DeferredBootstrap {
     private Optional<Instant> firstPoll = Optional.empty();
 
     /// @param isDeferred whether Consul was started with `bootstrap_expect` 0
+    /// @param mayRestore whether the store may have a snapshot that the first leader must have
     /// @param owner this instance's id if the server is a new node, and otherwise an empty string
     public DeferredBootstrap(
-            boolean isDeferred, String owner, Agents agents, ConsulPause consul, LauncherFiles files, Log log) {
+            boolean isDeferred,
+            boolean mayRestore,
+            String owner,
+            Agents agents,
+            ConsulPause consul,
+            LauncherFiles files,
+            Log log) {
         this.isDeferred = isDeferred;
+        this.mayRestore = mayRestore;
         this.owner = owner;
         this.agents = agents;
         this.consul = consul;
@@ -66,10 +79,17 @@ public final class DeferredBootstrap {
         if (isWatched && agents.peers() instanceof ApiAnswer.Ok(List<String> peers)) {
             hasAnswered = true;
             if (!peers.isEmpty()) {
-                end();
                 adoptData();
+                if (!new RestoreJournal(files).exists()) {
+                    end();
+                }
                 return;
             }
+        }
+        if (new RestoreJournal(files).exists()) {
+            // The operator has begun, and a large snapshot keeps both it and Consul silent for minutes.
+            consul.endOverdueBootstrap();
+            return;
         }
         Duration waited = Duration.between(firstPoll.orElseThrow(), agentState.now());
         if (!hasAnswered && waited.compareTo(LONGEST_SILENCE) > 0) {
@@ -81,8 +101,16 @@ public final class DeferredBootstrap {
         }
     }
 
-    /// Lets Consul bootstrap by itself. No operator is going to decide, and the cluster must still get a leader.
+    /// Lets Consul bootstrap by itself. No operator is going to decide, and the cluster must still get a leader, unless
+    /// that would hide a lost cluster's data.
     private void leaveItToConsul(String why) throws IOException {
+        if (mayRestore) {
+            String line = "bootstrap blocked: the launcher " + why + ", and so can't look for a lost cluster's data."
+                    + " Next: see 'consul-launcher doctor'; for an empty cluster, set CONSUL_SNAPSHOT_RESTORE=off";
+            log.warn(line);
+            new BootstrapReport(files).write(new BootstrapReport.Wait(BootstrapReport.Cause.EARLIER_CLUSTER, line));
+            return;
+        }
         if (!new StoredNode(files.data(), Optional.empty()).hasBeenInCluster()) {
             log.warn("the launcher " + why + ", and so can't rule out an earlier cluster: restarting Consul, which"
                     + " bootstraps one as soon as enough servers have joined");
@@ -104,6 +132,8 @@ public final class DeferredBootstrap {
         isDeferred = false;
         try {
             MarkFile.deferredBootstrap(files).delete();
+            new NewServerMark(files.data()).delete();
+            new BootstrapReport(files).delete();
         } catch (IOException e) {
             // The next start defers the bootstrap again, which changes nothing for a server with raft data.
         }

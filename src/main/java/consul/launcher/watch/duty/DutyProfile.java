@@ -50,6 +50,9 @@ public record DutyProfile(
         }
         FailSafe failSafe = new FailSafe(settings);
         duties.removeIf(duty -> !isAllowed(duty, failSafe));
+        if (duties.contains(Duty.SNAPSHOT) && failSafe.restoresSnapshots() && !duties.contains(Duty.QUORUM)) {
+            duties.add(Duty.BOOTSTRAP);
+        }
         int expectedServers = settings.agent().bootstrapExpect().orElse(0);
         return new DutyProfile(role, duties, expectedServers, instanceId, Math.random(), duties.contains(Duty.QUORUM));
     }
@@ -57,7 +60,7 @@ public record DutyProfile(
     private static boolean isAllowed(Duty duty, FailSafe failSafe) {
         return switch (duty) {
             case TOKENS, REJOIN_BY_NAME -> true;
-            case SNAPSHOT -> failSafe.takesSnapshots();
+            case SNAPSHOT, BOOTSTRAP -> failSafe.takesSnapshots();
             case LAUNCH_HOOK, TERMINATION_HOOK -> failSafe.allowsHooks();
             case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN, QUORUM -> failSafe.allowsAws();
         };

@@ -61,7 +61,8 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
             case REJOIN -> rejoin();
             case REJOIN_BY_NAME -> rejoinByName();
             case TOKENS -> tokens();
-            case QUORUM -> agentState.hasLeader() ? survey() : outage();
+            case QUORUM -> bootstrap().or(() -> agentState.hasLeader() ? survey() : outage());
+            case BOOTSTRAP -> bootstrap();
             // At each change of the servers too, since the store must record them to know its owner.
             case SNAPSHOT -> when(agentState.leader().state() == Leader.SELF, Cause.LEADING, lastChange());
             case LAUNCH_HOOK ->
@@ -77,7 +78,7 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
     /// hook keeps its instance running, it recovers the quorum and replicates the data to new servers.
     private boolean goesOnDuringTermination(Duty duty) {
         return switch (duty) {
-            case TERMINATION_HOOK, SNAPSHOT -> true;
+            case TERMINATION_HOOK, SNAPSHOT, BOOTSTRAP -> true;
             case QUORUM -> !agentState.hasLeader() || agentState.hasReport();
             case REJOIN -> agent.isServer();
             case FIND_SERVERS, TAG_CHECK, FIRST_JOIN, REJOIN_BY_NAME, TOKENS, LAUNCH_HOOK -> false;
@@ -155,10 +156,13 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
         return serversAreNewer ? agentState.servers() : agentState.leader();
     }
 
+    /// A server that has taken part in a restore still has to finish that when there is a leader.
+    private Optional<Need> bootstrap() {
+        boolean isWatched = agentState.leader().state() != Leader.UNWATCHED;
+        return when(agentState.defersBootstrap() && isWatched, Cause.NO_RAFT_DATA, agentState.leader());
+    }
+
     private Optional<Need> outage() {
-        if (agentState.defersBootstrap()) {
-            return when(agentState.isLeaderlessFor(Duration.ZERO), Cause.NO_RAFT_DATA, agentState.leader());
-        }
         if (agentState.leader().state() == Leader.LOST) {
             return when(agentState.isLeaderlessFor(LOST_LEADER_DELAY), Cause.NO_LEADER, agentState.leader());
         }

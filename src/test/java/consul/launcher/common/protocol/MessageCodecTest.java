@@ -22,8 +22,14 @@ final class MessageCodecTest {
         Need need = new Need(Need.Cause.NO_LEADER, time);
         JsonNode notes = Json.newObject().put("logged", "two\nlines");
         return List.of(
-                new Message.Assignment(Map.of("A", "ä \"b\"", "EMPTY", ""), "i-1", "eu-west-1", "id", time),
-                new Message.Assignment(Map.of(), "", "", "", time),
+                new Message.Assignment(
+                        Map.of("A", "ä \"b\"", "EMPTY", ""),
+                        "i-1",
+                        "eu-west-1",
+                        "id",
+                        new Message.ServerSetup(8300, true, true),
+                        time),
+                new Message.Assignment(Map.of(), "", "", "", Message.ServerSetup.NONE, time),
                 new Message.FaultReport("topic", "", "it works"),
                 new Message.Call(Duty.QUORUM, need, 3, Optional.of(time), notes),
                 new Message.Call(Duty.REJOIN, need, 0, Optional.empty(), Json.newObject()),

@@ -7,6 +7,7 @@ import consul.launcher.operator.aws.LifecycleActions.Operation;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.testkit.TestVoters;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +62,13 @@ final class HookPolicyTest {
         "TERMINATING, 60, NOTHING, 'this server hasn''t left the cluster yet, after 60 minutes'",
     })
     void letsAnInstanceEndOnceItsServerHasLeft(Need.Cause cause, long minutes, String operation, String reason) {
-        assertEquals(decision(operation, reason), HookPolicy.terminating(cause, Duration.ofMinutes(minutes)));
+        assertEquals(decision(operation, reason), HookPolicy.terminating(cause, false, Duration.ofMinutes(minutes)));
+    }
+
+    @Test
+    void letsAnInstanceEndWhoseServerOnlyWaitsForABlockedRestore() {
+        assertEquals(
+                decision("COMPLETE", "this server has no cluster to leave, since its restore is blocked"),
+                HookPolicy.terminating(Need.Cause.TERMINATING, true, Duration.ZERO));
     }
 }

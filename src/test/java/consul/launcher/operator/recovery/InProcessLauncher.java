@@ -16,6 +16,7 @@ import consul.launcher.common.time.Timed;
 import consul.launcher.host.process.AgentControl;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
 import consul.launcher.operator.bootstrap.BootstrapPolicy;
+import consul.launcher.operator.bootstrap.Restorer;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.raft.RaftCopier;
@@ -110,7 +111,13 @@ public final class InProcessLauncher {
         this.nodeId = new NodeIdMark(files, world.isNewNode());
         String owner = world.defersBootstrap() ? instanceId : "";
         this.bootstrap = new DeferredBootstrap(
-                world.defersBootstrap(), owner, process.connect(Agents.class, agents), pause, files, log);
+                world.defersBootstrap(),
+                /* mayRestore= */ false,
+                owner,
+                process.connect(Agents.class, agents),
+                pause,
+                files,
+                log);
     }
 
     /// What a launcher does before it starts Consul.
@@ -206,6 +213,7 @@ public final class InProcessLauncher {
         RecoveryContext context = new RecoveryContext(
                 settings,
                 world.goal(),
+                Restorer.NONE,
                 observer,
                 world::decide,
                 started.files(world.disk()),

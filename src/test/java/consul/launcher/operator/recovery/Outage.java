@@ -16,6 +16,7 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.log.Log;
+import consul.launcher.common.protocol.Message;
 import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.settings.Settings;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -215,7 +217,11 @@ public class Outage implements InProcessLauncher.World, Agents {
 
     @Override
     public BootstrapPolicy.Goal goal() {
-        return BootstrapPolicy.Goal.of(Settings.read(new Environment(variables)));
+        Settings settings =
+                Settings.read(new Environment(variables)).with(Map.of("TAG_KEY", "Role", "TAG_VALUE", "consul"));
+        var server = new Message.ServerSetup(8300, /* waitsForEarlierCluster= */ true, /* isSecondary= */ false);
+        return BootstrapPolicy.Goal.of(
+                settings, new Message.Assignment(Map.of(), "i-1", "", "", server, Instant.EPOCH));
     }
 
     @Override
@@ -466,7 +472,7 @@ public class Outage implements InProcessLauncher.World, Agents {
     }
 
     @Override
-    public void resumeWithout(String word) {
+    public void resumeWithout(Set<String> words) {
         did.add("start to bootstrap");
         runs = true;
     }

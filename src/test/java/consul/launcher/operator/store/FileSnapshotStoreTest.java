@@ -59,7 +59,7 @@ final class FileSnapshotStoreTest {
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(
                         directory.resolve(third.name().toString()))));
 
-        store.delete(second);
+        store.delete(second.name().toString());
 
         assertEquals(List.of(third, first), store.list());
     }
@@ -70,13 +70,13 @@ final class FileSnapshotStoreTest {
         Path stored = directory.resolve(snapshot.name().toString());
         Path copy = home.resolve("copy");
 
-        store.get(snapshot, copy);
+        store.get(snapshot.name(), copy);
 
         assertArrayEquals(Files.readAllBytes(stored), Files.readAllBytes(copy));
 
         Files.writeString(stored, "other");
 
-        SnapshotException damaged = assertThrows(SnapshotException.class, () -> store.get(snapshot, copy));
+        SnapshotException damaged = assertThrows(SnapshotException.class, () -> store.get(snapshot.name(), copy));
         assertTrue(damaged.isDamaged());
         assertTrue(damaged.getMessage().startsWith("snapshot " + snapshot.name() + " is damaged"), damaged::getMessage);
     }

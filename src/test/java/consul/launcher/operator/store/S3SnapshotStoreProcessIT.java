@@ -60,10 +60,10 @@ final class S3SnapshotStoreProcessIT {
             assertEquals(Optional.of("zwei ü"), store.readText("cluster"));
 
             Path copy = home.resolve("copy");
-            store.get(stored, copy);
+            store.get(stored.name(), copy);
             assertArrayEquals(Files.readAllBytes(file), Files.readAllBytes(copy));
 
-            store.delete(stored);
+            store.delete(stored.name().toString());
             assertEquals(List.of(), store.list());
 
             SnapshotStore stranger = store(server, "s3://bucket", "x");

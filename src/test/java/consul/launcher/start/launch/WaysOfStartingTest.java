@@ -148,6 +148,11 @@ final class WaysOfStartingTest {
             case REJOIN -> List.of(new Use(SERVER, "", Protection.REJOIN), new Use(CLIENT, "", Protection.REJOIN));
             case REJOIN_BY_NAME -> List.of(new Use("-retry-join=consul.internal", "", Protection.REJOIN));
             case QUORUM -> List.of(new Use(SERVER, "", Protection.RECOVERY));
+            case BOOTSTRAP ->
+                List.of(new Use(
+                        SERVER,
+                        "CONSUL_SNAPSHOT_URL=file:///snapshots CONSUL_QUORUM_RECOVERY=off",
+                        Protection.RESTORE));
             case SNAPSHOT -> List.of(new Use(SERVER, "CONSUL_SNAPSHOT_URL=file:///snapshots", Protection.SNAPSHOTS));
             case LAUNCH_HOOK -> List.of(new Use(SERVER, "CONSUL_LAUNCH_HOOK=in", Protection.HOOKS));
             case TERMINATION_HOOK -> List.of(new Use(SERVER, "CONSUL_TERMINATION_HOOK=out", Protection.HOOKS));

@@ -263,7 +263,10 @@ final class DispatcherProcessIT {
     }
 
     private static OperatorCommand command(List<String> words) {
-        return new OperatorCommand(words, Session.OWN, new Message.Assignment(Map.of(), "", "", "", Instant.EPOCH));
+        return new OperatorCommand(
+                words,
+                Session.OWN,
+                new Message.Assignment(Map.of(), "", "", "", Message.ServerSetup.NONE, Instant.EPOCH));
     }
 
     private List<String> script(String steps) {

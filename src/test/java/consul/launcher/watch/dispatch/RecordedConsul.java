@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Records when Consul would be stopped and started, and whether it would find a `peers.json`.
@@ -34,7 +36,7 @@ final class RecordedConsul implements AgentControl {
     }
 
     @Override
-    public void resumeWithout(String word) {
-        events.add("start without " + word);
+    public void resumeWithout(Set<String> words) {
+        events.add("start without " + new TreeSet<>(words));
     }
 }

@@ -34,6 +34,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.slf4j.event.Level;
@@ -244,7 +245,12 @@ final class SimulatedLauncher {
         @Override
         public BootstrapPolicy.Goal goal() {
             return new BootstrapPolicy.Goal(
-                    history.size, /* joinsByTagOnly= */ true, /* joinsOtherTag= */ false, history.hasHooks);
+                    history.size,
+                    /* joinsByTagOnly= */ true,
+                    /* joinsOtherTag= */ false,
+                    history.hasHooks,
+                    /* canAskEc2= */ true,
+                    /* waitsForEarlierCluster= */ true);
         }
 
         @Override
@@ -329,7 +335,7 @@ final class SimulatedLauncher {
         }
 
         @Override
-        public void resumeWithout(String word) {
+        public void resumeWithout(Set<String> words) {
             startConsul(/* mayBootstrap= */ true);
         }
     }

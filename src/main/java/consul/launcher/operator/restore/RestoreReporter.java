@@ -1,0 +1,80 @@
+package consul.launcher.operator.restore;
+
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.BootstrapReport.Cause;
+import consul.launcher.agent.data.BootstrapReport.Wait;
+import consul.launcher.operator.restore.RaftSeed.Inspection;
+import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.operator.store.StoreOwner.Server;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Says what a restore does and what it waits for: in the log, the [BootstrapReport] and the audit log.
+final class RestoreReporter {
+
+    /// How long the other servers may take for their part before a person is asked.
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final RestoreContext context;
+    private final BootstrapReport report;
+
+    private Optional<SnapshotName> announced = Optional.empty();
+
+    RestoreReporter(RestoreContext context) {
+        this.context = context;
+        this.report = new BootstrapReport(context.files());
+    }
+
+    /// A snapshot's name, its age and what it holds.
+    static String describe(SnapshotName name, Inspection content, Instant now) {
+        return name + ", taken " + Duration.between(name.time(), now).toSeconds()
+                + " s ago (what was written since then is lost), up to index " + name.index() + ": "
+                + content.entries();
+    }
+
+    void announce(SnapshotName name, Inspection content, Server self) throws IOException {
+        if (!announced.equals(Optional.of(name))) {
+            String line = "restoring " + describe(name, content, context.clock().instant());
+            context.log().warn(line);
+            audit(line, self);
+            announced = Optional.of(name);
+        }
+    }
+
+    void progress(String line) {
+        report.write(new Wait(Cause.RESTORE, line));
+    }
+
+    /// Returns whether a person is needed.
+    ///
+    /// @param unchanged for how long no server has made a move
+    boolean blocked(Decision.Blocked<?> blocked, Duration unchanged, Step step) {
+        boolean passesByItself = blocked.reason() instanceof RestoreObstacle obstacle && obstacle.isOtherServersTurn();
+        if (passesByItself && unchanged.compareTo(PATIENCE) < 0) {
+            String line = "no restore yet: " + blocked.what();
+            progress(line);
+            step.info(line);
+            return false;
+        }
+        report.write(new Wait(Cause.BLOCKED_RESTORE, blocked.line("restore")));
+        step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("restore"));
+        return true;
+    }
+
+    void restored(SnapshotName name, Server self) throws IOException {
+        context.log().info("restored " + name);
+        audit("restored " + name, self);
+    }
+
+    void clear() {
+        report.delete();
+    }
+
+    private void audit(String text, Server self) throws IOException {
+        context.files().appendAudit(context.clock().instant() + " " + self.instance() + " " + text + "\n");
+    }
+}

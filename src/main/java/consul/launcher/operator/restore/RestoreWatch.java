@@ -1,0 +1,266 @@
+package consul.launcher.operator.restore;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.data.RestoreJournal;
+import consul.launcher.agent.data.RestoredSnapshot.State;
+import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.bootstrap.BootstrapFindings;
+import consul.launcher.operator.bootstrap.Restorer;
+import consul.launcher.operator.restore.PlanAgreement.Idle;
+import consul.launcher.operator.restore.PlanAgreement.Move;
+import consul.launcher.operator.restore.PlanAgreement.WaitFor;
+import consul.launcher.operator.restore.RaftSeed.Self;
+import consul.launcher.operator.store.StoreOwner.Server;
+import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Restores a lost cluster before its first election, so that nobody can read an empty cluster or write to it.
+///
+/// 1. If the store has a lost cluster's snapshots, each new server puts a [RestoreNote] there.
+/// 2. Once a bootstrap would be allowed, the [PlanProposer] makes a plan, and the [PlanAgreement] lets one plan win.
+/// 3. The [PlanFollower] has Consul load the snapshot as a non-voter, and makes it a voter when all have done so.
+public final class RestoreWatch implements Restorer {
+
+    /// A plan isn't made of older findings, as after a long download.
+    private static final Duration FRESH = Duration.ofSeconds(15);
+
+    /// The other servers usually answer a move within this time.
+    private static final Duration MOMENTUM = Duration.ofSeconds(10);
+
+    /// The pause between two reads of the notes is this part of the time since they last changed.
+    private static final int PAUSE_DIVISOR = 20;
+
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+
+    private static final String STORE = "snapshot store";
+
+    private final RestoreContext context;
+    private final RestoreJournal journal;
+    private final RestoreReporter reporter;
+    private final PlanProposer proposer;
+
+    private @Nullable StoreContent store;
+    private String storeFailure = "";
+    private @Nullable BootstrapFindings findings;
+    private Instant foundAt = Instant.MIN;
+    private @Nullable Self self;
+    private @Nullable PlanFollower follower;
+    private boolean isPromoted;
+
+    private Instant lastChange;
+    private Instant nextPoll = Instant.MIN;
+
+    public RestoreWatch(RestoreContext context) {
+        this.context = context;
+        this.journal = new RestoreJournal(context.files());
+        this.reporter = new RestoreReporter(context);
+        this.proposer = new PlanProposer(context);
+        this.lastChange = now();
+    }
+
+    @Override
+    public Set<String> readStore() {
+        Set<String> instances = new HashSet<>();
+        try {
+            store = StoreContent.read(context.store());
+            instances.addAll(store.ownersServers());
+        } catch (SnapshotException e) {
+            store = null;
+            storeFailure = e.getMessage();
+        }
+        if (follower != null) {
+            follower.namedServers().forEach(server -> instances.add(server.instance()));
+        }
+        return instances;
+    }
+
+    @Override
+    public Verdict consider(BootstrapFindings latest, Step step) {
+        findings = latest;
+        foundAt = now();
+        if (store == null && !latest.hasCluster() && latest.permit().isEmpty()) {
+            context.log().warnOnce(STORE, STORE, "no leader is elected until the store can be read: " + storeFailure);
+        }
+        if (hasNothingToRestore()) {
+            return Verdict.NOTHING_TO_RESTORE;
+        }
+        return advance(latest, step) ? Verdict.REPORTED : Verdict.AWAITS_PERMIT;
+    }
+
+    private boolean hasNothingToRestore() {
+        return store != null && store.names().isEmpty() && !followsPlan();
+    }
+
+    @Override
+    public void poll(Step step) {
+        try {
+            if (follower == null) {
+                resume();
+            }
+            if (follower != null && hasJoinedCluster()) {
+                follower.finish();
+                follower = null;
+                findings = null;
+                reporter.clear();
+            } else if (findings != null && !hasNothingToRestore() && isDue()) {
+                var _ = advance(findings, step);
+            }
+        } catch (IOException e) {
+            report(failure(e), step);
+        }
+    }
+
+    /// Takes over from an earlier operator.
+    private void resume() throws IOException {
+        Optional<RestoreNote> own = RestoreNote.of(journal);
+        if (own.isPresent()) {
+            follower = new PlanFollower(context, reporter, own.get());
+            isPromoted = context.seed().state() == State.PROMOTED;
+        }
+    }
+
+    private boolean hasJoinedCluster() throws IOException {
+        if (context.seed().state() == State.ABSENT) {
+            return context.agents().peers() instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty();
+        }
+        return context.agents().leader() instanceof ApiAnswer.Ok(String leader) && !leader.isEmpty();
+    }
+
+    private boolean isDue() throws IOException {
+        return !now().isBefore(nextPoll)
+                || RestoreOrder.read(context.files(), now()).isPresent();
+    }
+
+    @Override
+    public boolean followsPlan() {
+        return follower != null && follower.own().plan().isPresent() && !isPromoted;
+    }
+
+    @Override
+    public boolean isMoving() {
+        return followsPlan() && now().isBefore(lastChange.plus(MOMENTUM));
+    }
+
+    /// Returns whether the restore has reported how it stands.
+    private boolean advance(BootstrapFindings latest, Step step) {
+        if (isPromoted) {
+            return true;
+        }
+        Optional<Decision.Blocked<?>> obstacle;
+        try {
+            obstacle = follower == null ? begin(latest) : goOn(follower, latest);
+        } catch (IOException e) {
+            obstacle = Optional.of(failure(e));
+        }
+        Duration pause = Duration.between(lastChange, now()).dividedBy(PAUSE_DIVISOR);
+        nextPoll = now().plus(Collections.min(List.of(pause, LONGEST_PAUSE)));
+
+        boolean decides = latest.permit().isPresent() || followsPlan() || isPromoted;
+        if (decides) {
+            obstacle.ifPresent(blocked -> report(blocked, step));
+        }
+        return decides;
+    }
+
+    /// Writes this server's first note, unless the store is a living cluster's.
+    private Optional<Decision.Blocked<?>> begin(BootstrapFindings latest) throws IOException {
+        if (latest.hasCluster()) {
+            return Optional.empty();
+        }
+        Optional<Decision.Blocked<?>> obstacle = checkStore(latest);
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        follower = new PlanFollower(context, reporter, RestoreNote.first(self(latest), context.scope()));
+        return goOn(follower, latest);
+    }
+
+    private Optional<Decision.Blocked<?>> goOn(PlanFollower following, BootstrapFindings latest) throws IOException {
+        following.continueAs(RestoreNote.first(self(latest), context.scope()));
+        boolean mayWrite = !latest.hasCluster() && checkStore(latest).isEmpty();
+        Move stop = follow(following, latest, mayWrite);
+        if (stop instanceof Idle) {
+            return mayWrite ? propose(following, latest) : checkStore(latest);
+        }
+        return obstacleOf(stop);
+    }
+
+    private static Optional<Decision.Blocked<?>> obstacleOf(Move stop) {
+        if (stop instanceof WaitFor(RestoreObstacle obstacle, List<Server> servers)) {
+            List<String> names = servers.stream().map(Server::instance).toList();
+            return Optional.of(new Decision.Blocked<>(obstacle, names, ""));
+        }
+        return Optional.empty();
+    }
+
+    private Move follow(PlanFollower following, BootstrapFindings latest, boolean mayWrite) throws IOException {
+        List<RestoreNote> before = following.seen();
+        try {
+            return following.advance(
+                    server -> latest.facts().ledger().proof(server.instance()).isPresent(), mayWrite);
+        } finally {
+            if (!following.seen().equals(before)) {
+                lastChange = now();
+            }
+            isPromoted = context.seed().state() == State.PROMOTED;
+        }
+    }
+
+    private Optional<Decision.Blocked<?>> propose(PlanFollower following, BootstrapFindings latest) throws IOException {
+        StoreContent content = Objects.requireNonNull(store);
+        // Early, since the download then runs while EC2 still proves the old servers dead.
+        var _ = proposer.fetchNewest(content);
+        if (latest.permit().isEmpty()) {
+            return Optional.empty();
+        }
+        Decision<RestorePlan> decision = proposer.decide(self(latest), latest, content, following.seen());
+        if (decision instanceof Decision.Blocked<RestorePlan> blocked) {
+            return Optional.of(blocked);
+        }
+        if (decision instanceof Decision.Do(RestorePlan plan) && now().isBefore(foundAt.plus(FRESH))) {
+            following.propose(plan);
+            RestoreOrder.delete(context.files());
+            return obstacleOf(follow(following, latest, /* mayWrite= */ true));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Decision.Blocked<?>> checkStore(BootstrapFindings latest) throws IOException {
+        if (store == null) {
+            return Optional.of(new Decision.Blocked<>(RestoreObstacle.UNREADABLE, List.of(), storeFailure));
+        }
+        return store.checkOwner(context, self(latest).server(), latest);
+    }
+
+    private Self self(BootstrapFindings latest) throws IOException {
+        if (self == null) {
+            self = context.seed().identify(latest.facts());
+        }
+        return self;
+    }
+
+    private void report(Decision.Blocked<?> blocked, Step step) {
+        if (reporter.blocked(blocked, Duration.between(lastChange, now()), step) && !followsPlan()) {
+            // A person may take days.
+            context.seed().release();
+        }
+    }
+
+    private static Decision.Blocked<?> failure(IOException cause) {
+        return new Decision.Blocked<>(RestoreObstacle.FAILED, List.of(), String.valueOf(cause.getMessage()));
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}

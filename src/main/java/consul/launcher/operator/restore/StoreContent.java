@@ -1,0 +1,96 @@
+package consul.launcher.operator.restore;
+
+import consul.launcher.agent.api.Member;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.PeerProbe;
+import consul.launcher.common.settings.SnapshotSettings;
+import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.Ec2Instance;
+import consul.launcher.operator.bootstrap.BootstrapFindings;
+import consul.launcher.operator.snapshot.SnapshotPolicy;
+import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.operator.store.SnapshotStore;
+import consul.launcher.operator.store.StoreOwner;
+import consul.launcher.operator.store.StoreOwner.Server;
+import consul.launcher.operator.store.StoredSnapshot;
+import consul.launcher.operator.task.Decision;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a new server has found in the store.
+///
+/// @param names the snapshots, the newest first
+/// @param owner the cluster whose snapshots these are
+record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
+
+    static StoreContent read(SnapshotStore store) throws SnapshotException {
+        List<SnapshotName> names =
+                store.list().stream().map(StoredSnapshot::name).toList();
+        return new StoreContent(names, names.isEmpty() ? Optional.empty() : StoreOwner.read(store));
+    }
+
+    SnapshotName newest() {
+        return names.getFirst();
+    }
+
+    Set<String> ownersServers() {
+        return owner.map(cluster -> cluster.marker().servers()).orElse(Set.of());
+    }
+
+    /// When the owner will have missed two snapshots.
+    Instant quietFrom(SnapshotSettings own) {
+        return SnapshotPolicy.quietFrom(owner, newest().time(), own);
+    }
+
+    /// Why the new servers must not write to the store; empty if it has no owner, or if that is lost.
+    ///
+    /// @param findings in which EC2 was also asked for [#ownersServers]
+    Optional<Decision.Blocked<?>> checkOwner(RestoreContext context, Server self, BootstrapFindings findings) {
+        if (owner.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> servers = List.copyOf(ownersServers());
+        if (!owner.get().isWithin(context.scope())) {
+            return Optional.of(new Decision.Blocked<>(RestoreObstacle.OTHER_SCOPE, servers, ""));
+        }
+        DescribeInstancesResult ec2 = findings.facts().ec2().byId();
+        List<Server> blank = blankServers(self, findings);
+        Instant quiet = quietFrom(context.settings());
+        boolean mayHaveMoved =
+                findings.permit().filter(permit -> permit.unknown().isEmpty()).isEmpty();
+        StoreOwner judged = mayHaveMoved ? owner.get().withoutAccount() : owner.get();
+        if (judged.isLost(blank, ec2, !context.clock().instant().isBefore(quiet))) {
+            return Optional.empty();
+        }
+        String detail = "";
+        if (ec2 instanceof AwsFailure failure) {
+            detail = "EC2 can't tell (" + failure.detail() + ")";
+        } else if (judged.isLost(blank, ec2, /* isQuiet= */ true)) {
+            detail = "if it takes no snapshot until " + quiet + ", it counts as lost";
+        }
+        return Optional.of(new Decision.Blocked<>(RestoreObstacle.RUNNING_CLUSTER, servers, detail));
+    }
+
+    /// The servers without raft data, which may have taken the place of the owner's on the same instances.
+    private static List<Server> blankServers(Server self, BootstrapFindings findings) {
+        List<Server> servers = new ArrayList<>(List.of(self));
+        for (AgentReport answer : findings.facts().answers()) {
+            if (answer.agent().server() && answer.raft().hasNoData()) {
+                servers.add(AliveServers.describe(answer));
+            }
+        }
+        for (Ec2Instance instance : findings.facts().ec2().tagged().instancesOrNone()) {
+            if (PeerProbe.at(instance.addresses(), findings.probes()) == PeerProbe.NO_PEERS) {
+                String address =
+                        Member.hostAndPort(instance.primaryAddress().orElseThrow(), Member.port(self.address()));
+                servers.add(new Server("", instance.id(), address, Optional.empty()));
+            }
+        }
+        return servers;
+    }
+}
