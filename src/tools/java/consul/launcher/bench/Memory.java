@@ -3,6 +3,7 @@ package consul.launcher.bench;
 import consul.launcher.mockec2.Api;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.ProcessUse;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
 import java.io.IOException;

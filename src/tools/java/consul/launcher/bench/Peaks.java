@@ -2,6 +2,7 @@ package consul.launcher.bench;
 
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
+import consul.launcher.testkit.ProcessUse;
 import java.io.IOException;
 import java.util.Map;
 import java.util.NoSuchElementException;

@@ -2,6 +2,7 @@ package consul.launcher.bench;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
+import consul.launcher.testkit.ProcessUse;
 import consul.launcher.testkit.RealConsul;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,42 +1,41 @@
-package consul.launcher.bench;
+package consul.launcher.testkit;
 
 import static consul.launcher.testkit.Unchecked.list;
 
-import consul.launcher.testkit.LocalAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /// What a living process has used, from `/proc`.
-record ProcessUse(Path directory) {
+public record ProcessUse(Path directory) {
 
     /// Linux counts processor time in these, on every architecture.
     private static final double TICKS_A_SECOND = 100;
 
     /// The JVM of an agent's launcher.
-    static ProcessUse ofLauncher(LocalAgent agent) {
+    public static ProcessUse ofLauncher(LocalAgent agent) {
         return of(agent.jvm("run").orElseThrow());
     }
 
     /// Empty while the agent has no operator.
-    static Optional<ProcessUse> ofOperator(LocalAgent agent) {
+    public static Optional<ProcessUse> ofOperator(LocalAgent agent) {
         return agent.jvm("operate").map(ProcessUse::of);
     }
 
-    static ProcessUse of(ProcessHandle process) {
+    public static ProcessUse of(ProcessHandle process) {
         return new ProcessUse(Path.of("/proc", Long.toString(process.pid())));
     }
 
-    double residentMegabytes() throws IOException {
+    public double residentMegabytes() throws IOException {
         return megabytes("status", "VmRSS:");
     }
 
-    double peakMegabytes() throws IOException {
+    public double peakMegabytes() throws IOException {
         return megabytes("status", "VmHWM:");
     }
 
-    double processorSeconds() throws IOException {
+    public double processorSeconds() throws IOException {
         String stat = Files.readString(directory.resolve("stat"));
         // Behind the program's name, which may have blanks: the state is field 3, utime and stime are 14 and 15.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
@@ -44,7 +43,7 @@ record ProcessUse(Path directory) {
     }
 
     /// How often its living threads went to sleep, to be woken up later.
-    double wakeUps() throws IOException {
+    public double wakeUps() throws IOException {
         double all = 0;
         for (Path thread : list(directory.resolve("task"))) {
             all += field(thread.resolve("status"), "voluntary_ctxt_switches:");
