@@ -150,8 +150,14 @@ public final class Main {
             List<Run> runs, int atOnce, Path launcher, RealConsul consul, Path directory) {
         Map<Run, String> results = new ConcurrentHashMap<>();
         // Their figures are mostly the start of a process, which must not compete with those of other clusters.
-        Set<Scenario> timed =
-                Set.of(Scenario.SECURE, Scenario.ECS_VERSUS_SCRIPT, Scenario.ECS_STANDBY, Scenario.FIRST_LEADER);
+        Set<Scenario> timed = Set.of(
+                Scenario.SECURE,
+                Scenario.ECS_VERSUS_SCRIPT,
+                Scenario.ECS_STANDBY,
+                Scenario.FIRST_LEADER,
+                Scenario.RESTORE_TIME_5KB,
+                Scenario.RESTORE_TIME_10MB,
+                Scenario.RESTORE_TIME_100MB);
         List<Run> alone =
                 runs.stream().filter(run -> timed.contains(run.scenario())).toList();
         alone.forEach(run -> results.put(run, playAndCleanUp(run, launcher, consul, directory, System.out)));

@@ -34,9 +34,9 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
     void play() {
         switch (scenario) {
             case HISTORY -> new HistoryDrill(stage).play();
-            case SECONDARY -> {
+            case SECONDARY, SECONDARY_RESTORED -> {
                 try (SecondaryDrill drill = new SecondaryDrill(stage)) {
-                    drill.play();
+                    drill.play(scenario);
                 }
             }
             case ECS_VERSUS_SCRIPT -> new ScriptComparison(stage).play();

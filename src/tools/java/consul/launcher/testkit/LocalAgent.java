@@ -363,18 +363,34 @@ public final class LocalAgent {
     }
 
     private int send(String method, String path, String body, int millis) {
+        return request(method, path, body, millis).status();
+    }
+
+    /// An answer of the HTTP API.
+    ///
+    /// @param status 0 where there is no answer
+    /// @param body empty unless the status is 200
+    public record Reply(int status, String body) {}
+
+    /// Sends any request, and waits no longer than this for a connection, and again for the answer.
+    public Reply request(String method, String path, String body, int millis) {
         try {
             HttpURLConnection connection = open(path);
             connection.setConnectTimeout(millis);
             connection.setReadTimeout(millis);
             connection.setRequestMethod(method);
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            if (!method.equals("GET")) {
+                connection.setDoOutput(true);
+                connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            }
             int status = connection.getResponseCode();
+            byte[] answer = status == HttpURLConnection.HTTP_OK
+                    ? connection.getInputStream().readAllBytes()
+                    : new byte[0];
             connection.disconnect();
-            return status;
+            return new Reply(status, new String(answer, StandardCharsets.UTF_8));
         } catch (IOException e) {
-            return 0;
+            return new Reply(0, "");
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Asks one question ten times a second, until it is closed, and keeps the answers.
@@ -34,6 +35,14 @@ public final class Probe<T> implements AutoCloseable {
 
     public List<T> answers() {
         return samples.stream().map(Sample::answer).toList();
+    }
+
+    /// When such answers came, to the questions from a time on.
+    public List<Instant> timesOf(Predicate<T> isSuch, Instant start) {
+        return samples.stream()
+                .filter(sample -> sample.asked().isAfter(start) && isSuch.test(sample.answer()))
+                .map(Sample::answered)
+                .toList();
     }
 
     public long count() {

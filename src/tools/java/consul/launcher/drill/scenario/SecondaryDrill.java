@@ -2,6 +2,7 @@ package consul.launcher.drill.scenario;
 
 import static consul.launcher.testkit.ClusterSecrets.MANAGEMENT;
 
+import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.DocPage;
@@ -10,7 +11,6 @@ import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.SecureChecks;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,24 +41,18 @@ public final class SecondaryDrill implements AutoCloseable {
         this.secretsDirectory = secondary.share("secrets");
     }
 
-    public void play() {
+    public void play(Scenario scenario) {
         LocalAgent primary = startPrimary();
         prepareSecondary();
         String acls = aclsOf(primary);
 
         stage.form(3);
-        LocalAgent client = stage.instances().launchClient();
         write(stage.servers().getFirst());
-        checkApplications(client);
-
-        stage.report().figure("longest time without a write in the deployment", new RollingRestart(stage).restartAll());
-        Stage.require(stage.lost() == 0, "the deployment loses no acknowledged write");
-
-        new LossDrill(stage).majority();
-        checkApplications(client);
-
-        restore(primary);
-        checkApplications(client);
+        if (scenario == Scenario.SECONDARY_RESTORED) {
+            restore(primary);
+        } else {
+            deployAndRecover();
+        }
 
         Stage.require(aclsOf(primary).equals(acls), "the primary's policies and tokens are unchanged");
         Stage.require(primary.as(secret(DEFAULT)).get(KEY).isPresent(), "an application in the primary reads its key");
@@ -105,28 +99,25 @@ public final class SecondaryDrill implements AutoCloseable {
         stage.cluster().useToken(secret(MANAGEMENT));
     }
 
+    private void deployAndRecover() {
+        LocalAgent client = stage.instances().launchClient();
+        checkApplications(client);
+
+        stage.report().figure("longest time without a write in the deployment", new RollingRestart(stage).restartAll());
+        Stage.require(stage.lost() == 0, "the deployment loses no acknowledged write");
+
+        new LossDrill(stage).majority();
+        checkApplications(client);
+    }
+
     /// The primary changes a config entry after the snapshot, which the restored secondary has to replicate again.
     private void restore(LocalAgent primary) {
-        stage.endWrites();
         setProtocol(primary, "http");
         awaitProtocol(stage.servers().getFirst(), "http");
-        int lostBefore = stage.lost();
-        stage.cluster().ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
-        stage.servers().forEach(server -> stage.faults().lose(server, "terminate"));
-        Instant lost = Instant.now();
-        setProtocol(primary, "grpc");
-
-        stage.instances().launch();
-        stage.instances().launch();
-        LocalAgent server = stage.instances().launch();
-        stage.await().anyLog("launcher: restored ");
-        stage.report().figure("restored after the loss", lost, Instant.now());
-        if (!server.canTransferLeadership()) {
-            stage.await().anyLog("restart this datacenter's servers, one at a time");
-            new RollingRestart(stage).restartAll();
-        }
-        awaitProtocol(server, "grpc");
-        Stage.require(stage.lost() == lostBefore, "the restore loses no acknowledged write");
+        var loss = new LossOfAll(stage, LossOfAll.SMALL);
+        loss.play(() -> setProtocol(primary, "grpc"));
+        awaitProtocol(stage.servers().getFirst(), "grpc");
+        checkApplications(loss.client());
     }
 
     private void setProtocol(LocalAgent primary, String protocol) {

@@ -5,8 +5,8 @@ import static consul.launcher.testkit.Unchecked.list;
 
 import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
-import consul.launcher.testkit.Running;
 import consul.launcher.testkit.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
-/// The loss of all servers of a cluster that has snapshots, in an S3 bucket, or for one scenario in a directory.
+/// The loss of all servers of a cluster that has snapshots, in an S3 bucket or in a directory.
 public final class SnapshotDrill implements AutoCloseable {
 
     private static final String BUCKET = "drill";
@@ -24,7 +27,8 @@ public final class SnapshotDrill implements AutoCloseable {
     /// Half a minute of it goes into the proof that the lost servers are dead.
     private static final Duration RESTORE = Duration.ofSeconds(60);
 
-    private static final String COMMAND = "By hand: consul-launcher snapshot restore ";
+    private static final Set<Scenario> IN_DIRECTORY =
+            Set.of(Scenario.RESTORED_DIRECTORY, Scenario.RESTORED_TLS_DIRECTORY, Scenario.RESTORE_ADVISED);
 
     private final Stage stage;
     private final Path home;
@@ -51,7 +55,25 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     public void play(Scenario scenario) {
-        if (scenario == Scenario.RESTORE_ADVISED) {
+        configureStore(scenario);
+        configureAccess(scenario);
+        switch (scenario) {
+            case RESTORE_TIME_5KB -> form(scenario, LossOfAll.SMALL).measure();
+            case RESTORE_TIME_10MB -> form(scenario, LossOfAll.MEDIUM).measure();
+            case RESTORE_TIME_100MB -> form(scenario, LossOfAll.LARGE).measure();
+            case RESTORED_100MB -> form(scenario, LossOfAll.LARGE).play(() -> {});
+            case RESTORED_IN_TURN -> restoredInTurn(formWithSnapshots());
+            case RESTORE_ADVISED -> advised(formWithSnapshots());
+            case STORE_DOWN -> storeDown(formWithSnapshots());
+            case TORN_SNAPSHOT -> torn();
+            case FOREIGN_SNAPSHOT -> foreign();
+            case SHARED_STORE -> shared();
+            default -> form(scenario, LossOfAll.SMALL).play(() -> {});
+        }
+    }
+
+    private void configureStore(Scenario scenario) {
+        if (IN_DIRECTORY.contains(scenario)) {
             stage.cluster().share("s3/buckets/" + BUCKET + "/consul");
             stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + store);
         } else {
@@ -59,46 +81,27 @@ public final class SnapshotDrill implements AutoCloseable {
             s3.orElseThrow().environment().forEach(stage.starter()::set);
             stage.starter().set("CONSUL_SNAPSHOT_URL", "s3://" + BUCKET + "/consul");
         }
-        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
         // Also the default, so that both revisions of a mixed cluster have the same.
         stage.starter().set("CONSUL_SNAPSHOT_RESTORE", scenario == Scenario.RESTORE_ADVISED ? "advise" : "auto");
+    }
+
+    private void configureAccess(Scenario scenario) {
         if (scenario == Scenario.RESTORED_WITH_ACLS) {
             stage.starter()
                     .configure("\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\": {"
                             + "\"master\": \"drill\", \"agent\": \"drill\", \"default\": \"drill\"}}");
             stage.starter().set("CONSUL_HTTP_TOKEN", "drill");
         }
-        stage.writeToReadyServersOnly();
-        if (scenario == Scenario.SHARED_STORE) {
-            shared();
-            return;
-        }
-        stage.form(3);
-        int kept = awaitSnapshotOfWrites();
-        switch (scenario) {
-            case RESTORE_ADVISED -> advised(kept);
-            case STORE_DOWN -> storeDown(kept);
-            case TORN_SNAPSHOT -> torn();
-            case FOREIGN_SNAPSHOT -> foreign();
-            case RESTORED_IN_TURN -> restoredInTurn(kept);
-            default -> restored(kept);
+        if (scenario == Scenario.RESTORED_TLS || scenario == Scenario.RESTORED_TLS_DIRECTORY) {
+            Map<String, String> secrets = ClusterSecrets.all(stage.cluster());
+            secrets.forEach(stage.starter()::set);
+            stage.cluster().useToken(Objects.requireNonNull(secrets.get(ClusterSecrets.MANAGEMENT)));
         }
     }
 
-    private void restored(int kept) {
-        terminateAll();
-        LocalAgent third = replaceAll();
-        stage.until("Consul on " + third, () -> third.get("/v1/status/leader").isPresent());
-        Instant runs = Instant.now();
-        stage.until("the data", () -> keys(third) >= kept);
-        stage.report()
-                .figure(
-                        "data back after the third replacement's Consul runs",
-                        Duration.between(runs, Instant.now()),
-                        RESTORE);
-        awaitReady();
-        stage.await().voters(third, 3);
-        stage.lost();
+    private LossOfAll form(Scenario scenario, int stateBytes) {
+        stage.form(scenario.servers());
+        return new LossOfAll(stage, stateBytes);
     }
 
     /// The first new server joins the last old one, which has no quorum any more. From then on gossip has dead servers,
@@ -125,15 +128,11 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     private void advised(int kept) {
-        stage.endWrites();
         terminateAll();
         LocalAgent third = replaceAll();
-        LocalAgent leader = stage.await().anyLog(COMMAND);
-        Stage.require(keys(third) == 0, "nothing is restored by itself");
-        String name = behind(COMMAND, leader.log());
-        Running.Finished said = stage.cluster().ask(leader, "snapshot", "restore", "--yes", name);
-        Stage.require(said.exitCode() == 0, "snapshot restore succeeds: " + said);
+        stage.restoreByHand();
         stage.until("the data", () -> keys(third) >= kept);
+        awaitReady();
         stage.lost();
     }
 
@@ -141,8 +140,7 @@ public final class SnapshotDrill implements AutoCloseable {
         terminateAll();
         close();
         LocalAgent third = replaceAll();
-        stage.await().anyLog("s3://" + BUCKET);
-        Stage.require(stage.servers().stream().noneMatch(LocalAgent::isReady), "nobody is ready");
+        stage.await().blockedRestore(stage.servers(), "s3://" + BUCKET);
         startStore();
         stage.report().note("the store is back");
         stage.until("the data", () -> keys(third) >= kept);
@@ -151,63 +149,48 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     private void torn() {
+        formWithSnapshots();
         terminateAll();
         List<Path> snapshots = snapshots();
         byte[] whole = io(() -> Files.readAllBytes(snapshots.getLast()));
         io(() -> Files.write(snapshots.getLast(), Arrays.copyOf(whole, whole.length / 2)));
         LocalAgent third = replaceAll();
-        stage.await().anyLog("snapshot " + snapshots.getLast().getFileName() + " is left out");
         stage.await().anyLog("restored " + snapshots.get(snapshots.size() - 2).getFileName());
+        stage.await().anyLog(snapshots.getLast().getFileName().toString());
         stage.until("data", () -> keys(third) > 0);
         awaitReady();
         stage.lost();
     }
 
     private void foreign() {
+        formWithSnapshots();
         terminateAll();
         stage.starter().configure("\"datacenter\": \"dc2\"");
-        LocalAgent third = replaceAll();
-        stage.await().anyLog("the store has snapshots of another datacenter, dc1");
-        Stage.require(keys(third) == 0, "nothing is restored");
-        Stage.require(stage.servers().stream().noneMatch(LocalAgent::isReady), "nobody is ready");
+        replaceAll();
+        stage.await().blockedRestore(stage.servers(), "dc1");
     }
 
     private void shared() {
-        // A snapshot after another cluster's start would block its restore for another reason.
-        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "1h");
         stage.form(3);
         stage.until("a snapshot", () -> !snapshots().isEmpty());
-        List<List<LocalAgent>> rivals =
-                List.of(stage.instances().startOthers(), stage.instances().startOthers());
-        rivals.forEach(rival -> stage.await().anyLog(rival, "those of a cluster with another tag or region"));
+        List<LocalAgent> one = stage.instances().startOthers();
+        stage.await().blockedRestore(one, "");
         forgetOwnersScope();
-        rivals.forEach(rival -> stage.await().anyLog(rival, "another cluster may still add to these snapshots"));
+        List<LocalAgent> other = stage.instances().startOthers();
+        stage.await().blockedRestore(other, "");
+        Stage.require(!Stage.knowLeader(one), "no rival has a leader while the store's owner lives");
         terminateAll();
-        List<LocalAgent> one = rivals.getFirst();
-        List<LocalAgent> other = rivals.getLast();
-        stage.until("both to decide", () -> hasDecided(one, other) && hasDecided(other, one));
-        Stage.require(!hasRestored(one) || !hasRestored(other), "at most one restores");
-        Stage.require(
-                rivals.stream()
-                        .filter(rival -> !hasRestored(rival))
-                        .flatMap(List::stream)
-                        .noneMatch(LocalAgent::isReady),
-                "a cluster without the data isn't ready");
+        stage.faults().letPass(RESTORE.multipliedBy(2));
+        Stage.require(!Stage.knowLeader(one) || !Stage.knowLeader(other), "at most one rival has a leader");
+        for (List<LocalAgent> rival : List.of(one, other)) {
+            Stage.require(!Stage.knowLeader(rival) || hasRestored(rival), "a rival without the data has no leader");
+        }
     }
 
-    /// As in a store that records no tag. Only the owner's instances and the claims then hold a rival back.
+    /// As in a store that records no tag. Only the owner's instances and the other rival then hold a rival back.
     private void forgetOwnersScope() {
         Path owner = store.resolve("cluster");
         io(() -> Files.writeString(owner, Files.readString(owner).replaceAll("(?m)^scope=.*\n", "")));
-    }
-
-    /// Whether a cluster has restored, or is blocked by its rival.
-    private static boolean hasDecided(List<LocalAgent> cluster, List<LocalAgent> rival) {
-        String rivalsServer = rival.getFirst().spec().id();
-        return hasRestored(cluster)
-                || cluster.stream()
-                        .flatMap(agent -> agent.log().lines())
-                        .anyMatch(line -> line.contains("restore blocked: another ") && line.contains(rivalsServer));
     }
 
     private static boolean hasRestored(List<LocalAgent> cluster) {
@@ -215,7 +198,9 @@ public final class SnapshotDrill implements AutoCloseable {
     }
 
     /// Returns how many acknowledged writes the newest snapshot has at least.
-    private int awaitSnapshotOfWrites() {
+    private int formWithSnapshots() {
+        stage.starter().set("CONSUL_SNAPSHOT_INTERVAL", "10s");
+        stage.form(3);
         int acknowledged = stage.acknowledged();
         int before = snapshots().size();
         // One may be on its way already.
@@ -252,9 +237,5 @@ public final class SnapshotDrill implements AutoCloseable {
         return agent.get("/v1/kv/drill/?keys")
                 .map(keys -> keys.split("drill/", -1).length - 1)
                 .orElse(0);
-    }
-
-    private static String behind(String text, String log) {
-        return log.split(text, 2)[1].lines().findFirst().orElseThrow();
     }
 }

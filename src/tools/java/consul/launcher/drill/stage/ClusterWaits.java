@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class ClusterWaits {
 
     private static final int WRITE_MILLIS = 2000;
+    private static final String BLOCKED = "launcher: restore blocked";
 
     private final DrillInstances instances;
     private final DrillReport report;
@@ -65,20 +66,45 @@ public final class ClusterWaits {
         return server.put("/v1/kv/quorum", "works", WRITE_MILLIS) == 200;
     }
 
-    /// Waits until each server has the leader's raft configuration and keys in its own state. Writes must have ended.
+    /// Waits until each server has the leader's raft configuration, keys and nodes in its own state. Writes must have
+    /// ended.
     public void sameData() {
         for (LocalAgent server : instances.servers()) {
-            Eventually.until(server + " to have the leader's configuration and keys", () -> hasLeadersData(server));
+            Eventually.until(server + " to have the leader's data", () -> hasLeadersData(server));
         }
-        report.note("every server has the leader's configuration and keys");
+        report.note("every server has the leader's configuration, keys and nodes");
     }
 
     private boolean hasLeadersData(LocalAgent server) {
         LocalAgent leader = instances.leader();
         String keys = leader.get("/v1/kv/?recurse&consistent").orElseThrow();
+        String nodes = leader.get("/v1/catalog/nodes?consistent").orElseThrow();
         return server.leader().equals(leader.leader())
                 && server.raftServers().equals(leader.raftServers())
+                && server.get("/v1/catalog/nodes?stale").equals(Optional.of(nodes))
                 && server.get("/v1/kv/?recurse&stale").equals(Optional.of(keys));
+    }
+
+    /// Waits until one of these servers says that the restore is blocked, and returns it. None may have a leader then.
+    ///
+    /// @param detail a part of that line, or of what follows it
+    public LocalAgent blockedRestore(List<LocalAgent> servers, String detail) {
+        LocalAgent blocked = LocalCluster.value(
+                () -> "'" + BLOCKED + "' with '" + detail + "' in a log",
+                () -> servers.stream()
+                        .filter(server -> saysBlocked(server, detail))
+                        .findFirst());
+        report.note(blocked + " says that the restore is blocked");
+        Stage.require(!Stage.knowLeader(servers), "there is no leader while the restore is blocked");
+        return blocked;
+    }
+
+    private static boolean saysBlocked(LocalAgent server, String detail) {
+        return server.log()
+                .lines()
+                .filter(line -> line.contains("launcher: "))
+                .dropWhile(line -> !line.contains(BLOCKED))
+                .anyMatch(line -> line.contains(detail));
     }
 
     public void log(LocalAgent agent, String text) {

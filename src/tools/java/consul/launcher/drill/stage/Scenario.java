@@ -51,12 +51,19 @@ public enum Scenario {
     LIFETIME("3 servers reach their maximum lifetime: each is terminated while the new one is launched"),
     RIGHT_ANSWERS("with the templates' settings, servers vanish or freeze: no old answer, and no overwritten write"),
     DEAD_LEADERS("with ACLs, TLS and tcp_retries2 on all agents, five leaders vanish: no lock is lost"),
-    RESTORED("3 servers with snapshots, all terminated and replaced: the new cluster gets the newest"),
-    RESTORED_IN_TURN("the same, and the first new server comes before the last old one is gone"),
-    RESTORE_ADVISED("the same with CONSUL_SNAPSHOT_RESTORE=advise: a person restores it by the command that is logged"),
-    RESTORED_WITH_ACLS("the same with ACLs"),
-    STORE_DOWN("the same while the store is down: nobody is ready until it is back"),
-    TORN_SNAPSHOT("the same, and half of the newest snapshot is missing: the new cluster gets the next older one"),
+    RESTORED(
+            "3 servers with snapshots in S3 are all lost under applications: no wrong answer, and no later write lost"),
+    RESTORED_DIRECTORY("the same with the snapshots in a directory"),
+    RESTORED_WITH_ACLS("the same in S3, with ACLs in the user's own configuration"),
+    RESTORED_TLS("the same with ACLs and TLS"),
+    RESTORED_TLS_DIRECTORY("the same with ACLs, TLS and a directory"),
+    RESTORED_ONE("as restored, with 1 server"),
+    RESTORED_FIVE("as restored, with 5 servers"),
+    RESTORED_100MB("as restored, with 100 MB of state"),
+    RESTORED_IN_TURN("3 servers with snapshots are all lost, and the first new one comes before the last is gone"),
+    RESTORE_ADVISED("all are lost with CONSUL_SNAPSHOT_RESTORE=advise: no leader until a person restores"),
+    STORE_DOWN("all are lost while the store is down: no leader until it is back"),
+    TORN_SNAPSHOT("all are lost, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
     SHARED_STORE("two new clusters have the store of a lost one: at most one gets its snapshots"),
     SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
@@ -68,7 +75,8 @@ public enum Scenario {
     SECURE_NEW_TOKEN("2 of 3 servers are lost, and their replacements have a new agent token"),
     SECURE_WIDE_POLICY("a restore brings a snapshot's wider policy back, and the leader narrows it again"),
     SECURE_RESTORED("with ACLs and TLS, all servers are lost, and the new ones have other tokens than the snapshot"),
-    SECONDARY("a secondary datacenter is deployed, recovered and restored: the primary's ACLs stay as they are"),
+    SECONDARY("a secondary datacenter is deployed and recovered: the primary's ACLs stay as they are"),
+    SECONDARY_RESTORED("all its servers are lost under applications: as restored, and it follows the primary again"),
     SECURE_RUNNING("under ECS a running cluster gets ACLs, TLS and a gossip key by three deployments"),
     SECURE_ROTATION("under ECS its tokens, certificate, authority and gossip key are replaced"),
     ECS_OUTAGE("under ECS 2 of 3 servers are lost, and nobody acts: no useful task is replaced, and DNS goes on"),
@@ -93,6 +101,9 @@ public enum Scenario {
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
     HISTORY("under ECS a seed mixes the faults: one cluster is left, clients answer right, and no loss is unstated"),
     FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
+    RESTORE_TIME_5KB("measures the time and the operator's memory of a restore, under applications that only read"),
+    RESTORE_TIME_10MB("the same with 10 MB of state"),
+    RESTORE_TIME_100MB("the same with 100 MB"),
     DISK_VERSUS_SCRIPT("the leader's disk stalls for a minute, with the launcher and with the script; needs root"),
     NETWORK_VERSUS_SCRIPT("the leader's network vanishes, with the launcher and with the script"),
     FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
@@ -144,7 +155,7 @@ public enum Scenario {
 
     public int servers() {
         return switch (this) {
-            case RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
+            case RESTORED_ONE, RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
             case RECOVERY_KILL, RECOVERY_HANG_1, RECOVERY_HANG_2, RECOVERY_BLOCKED, RECOVERY_LAUNCHER -> 2;
             default -> name().contains("FIVE") ? 5 : 3;
         };
@@ -181,6 +192,7 @@ public enum Scenario {
                         IPV6,
                         SECURE,
                         SECONDARY,
+                        SECONDARY_RESTORED,
                         FIRST_LEADER,
                         ECS_VERSUS_SCRIPT,
                         DISK_VERSUS_SCRIPT,

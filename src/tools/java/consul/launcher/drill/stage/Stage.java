@@ -247,6 +247,15 @@ public final class Stage implements AutoCloseable {
         LocalCluster.until(what, condition);
     }
 
+    /// Waits until new servers ask a person for the restore, and restores the newest snapshot on one of them.
+    public void restoreByHand() {
+        LocalAgent server = waits.blockedRestore(servers(), "snapshot restore");
+        cluster.command(server, "snapshot", "restore", "--yes", "latest")
+                .run(longestRecovery())
+                .exits(0);
+        report.note("a person has restored the newest snapshot");
+    }
+
     /// How often a plan was applied, by any server.
     public long applied() {
         return audit().split("applying plan", -1).length - 1L;
