@@ -238,9 +238,18 @@ public final class LocalAgent {
     /// Its JVM with this command: `run` for the launcher, `operate` for the operator.
     public Optional<ProcessHandle> jvm(String command) {
         return processes("java").stream()
-                .filter(jvm ->
-                        List.of(jvm.info().arguments().orElse(new String[0])).contains(command))
+                .filter(jvm -> wordsOf(jvm).contains(command))
                 .findFirst();
+    }
+
+    /// Empty if the process has ended. [ProcessHandle.Info#arguments] has none for a command line above 4,096 bytes.
+    private static List<String> wordsOf(ProcessHandle process) {
+        try {
+            Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
+            return List.of(Files.readString(file, StandardCharsets.ISO_8859_1).split("\0", -1));
+        } catch (IOException e) {
+            return List.of();
+        }
     }
 
     /// How another node is doing in this agent's eyes, `alive` for example.

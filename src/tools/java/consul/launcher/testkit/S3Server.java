@@ -54,7 +54,8 @@ public final class S3Server implements AutoCloseable {
                     jclouds.filesystem.basedir=%s
                     """.formatted(address, PORT, KEY, SECRET, buckets)));
         io(() -> Files.writeString(logging, "<configuration><root level=\"ERROR\"/></configuration>"));
-        List<String> jvm = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m");
+        // It holds an upload in memory to check its signature, and the drill's largest has 75 MB.
+        List<String> jvm = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms32m", "-Xmx512m");
         Running process = Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "java"),
                         jvm,

@@ -35,6 +35,9 @@ final class LossOfAll {
     /// Half a minute of it goes into the proof that the lost servers are dead.
     private static final Duration LONGEST_RESTORE = Duration.ofSeconds(90);
 
+    /// The large state has taken a minute on a busy machine.
+    private static final Duration LONGEST_SAVE = Duration.ofMinutes(4);
+
     /// A cluster that has answered wrongly for so long won't get its data, so the drill doesn't wait for it.
     private static final Duration HOPELESS = Duration.ofSeconds(45);
 
@@ -49,7 +52,7 @@ final class LossOfAll {
         this.client = stage.instances().launchClient();
         Readers.createData(stage.servers().getFirst());
         fill(stateBytes);
-        this.state = readState();
+        this.state = readState(stage.servers().getFirst(), "consistent");
     }
 
     LocalAgent client() {
@@ -94,21 +97,20 @@ final class LossOfAll {
 
     /// The values are random, so that compression leaves a snapshot about three quarters of their size.
     private void fill(int stateBytes) {
-        LocalAgent leader = stage.instances().leader();
+        LocalAgent server = stage.servers().getFirst();
         Random random = new Random(1);
         byte[] bytes = new byte[Math.min(stateBytes, VALUE_BYTES) * 3 / 4];
         for (int key = 0; key < Math.ceilDiv(stateBytes, VALUE_BYTES); key++) {
             random.nextBytes(bytes);
             String path = STATE + key;
             String value = Base64.getEncoder().encodeToString(bytes);
-            stage.until("the write of " + path, () -> leader.put(path, value) == 200);
+            stage.until("the write of " + path, () -> server.put(path, value) == 200);
         }
         stage.report().note("the state has %,d bytes of values".formatted(stateBytes));
     }
 
-    private String readState() {
-        return LocalCluster.value(
-                () -> "the state", () -> stage.instances().leader().get(STATE + "?recurse&consistent"));
+    private static String readState(LocalAgent server, String consistency) {
+        return LocalCluster.value(() -> "the state at " + server, () -> server.get(STATE + "?recurse&" + consistency));
     }
 
     private void awaitApplications(LockRivals lock) {
@@ -122,7 +124,10 @@ final class LossOfAll {
     /// Returns a time before which all acknowledged writes are in the snapshot.
     private Instant saveSnapshot() {
         Instant before = Instant.now();
-        stage.cluster().ask(stage.instances().leader(), "snapshot", "save").exits(0);
+        stage.cluster()
+                .command(stage.servers().getFirst(), "snapshot", "save")
+                .run(LONGEST_SAVE)
+                .exits(0);
         stage.report().note("a snapshot is saved");
         return before;
     }
@@ -136,12 +141,13 @@ final class LossOfAll {
         old.forEach(_ -> readers.startAt(stage.instances().launch()));
         try (var memory = new Probe<>(this::peakOfOperators)) {
             awaitData("data served after the new servers' start", stage.servers(), started);
-            awaitData("at the client", List.of(client), started);
+            awaitData("and at the client", List.of(client), started);
             readers.awaitRight();
             stage.until(
                     "all servers to be ready", () -> stage.servers().stream().allMatch(LocalAgent::isReady));
             stage.report().note("all servers are ready");
-            stage.report().figure("peak memory of an operator", "%.0f MB".formatted(Collections.max(memory.answers())));
+            double peak = Collections.max(memory.answers());
+            stage.report().figure("peak memory of an operator", peak > 0 ? "%.0f MB".formatted(peak) : "not seen");
         } finally {
             stage.report().figure("wrong answers", readers.wrongAnswers(started).size());
             readers.describeWrongAnswers(started).forEach(stage.report()::note);
@@ -155,7 +161,7 @@ final class LossOfAll {
                 () -> readers.firstRightAnswer(agents, started).isPresent() || isHopeless(started));
         Optional<Instant> served = readers.firstRightAnswer(agents, started);
         Stage.require(served.isPresent(), "the data comes back by itself");
-        stage.report().note("the data is served at " + agents);
+        stage.report().note("the data is served by one of " + agents);
         Duration time = Duration.between(started, served.orElseThrow());
         stage.report().figure(figure, time, LONGEST_RESTORE.multipliedBy(stage.hasDefaultTimes() ? 2 : 1));
     }
@@ -181,7 +187,11 @@ final class LossOfAll {
 
     private void requireSameState() {
         stage.await().voters(stage.servers().getFirst(), stage.servers().size());
-        Stage.require(readState().equals(state), "the keys of the state are as they were");
+        for (LocalAgent server : stage.servers()) {
+            Stage.require(readState(server, "stale").equals(state), server + " has the keys as they were");
+        }
+        // So that the comparison of all else doesn't read them again.
+        stage.until("their deletion", () -> stage.servers().getFirst().delete(STATE + "?recurse") == 200);
         stage.await().sameData();
     }
 }
