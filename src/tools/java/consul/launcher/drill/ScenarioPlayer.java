@@ -2,6 +2,7 @@ package consul.launcher.drill;
 
 import consul.launcher.drill.comparison.ScriptComparison;
 import consul.launcher.drill.comparison.TemplateDrill;
+import consul.launcher.drill.ecs.RestoredLocks;
 import consul.launcher.drill.ecs.SecureDrill;
 import consul.launcher.drill.fault.BackoffDrill;
 import consul.launcher.drill.fault.FaultStep;
@@ -39,6 +40,7 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
                     drill.play(scenario);
                 }
             }
+            case RESTORED_LOCKS_PLAIN -> RestoredLocks.form(stage).playPlain();
             case ECS_VERSUS_SCRIPT -> new ScriptComparison(stage).play();
             case DISK_VERSUS_SCRIPT -> new ScriptComparison(stage).playStalledDisk();
             case NETWORK_VERSUS_SCRIPT -> new ScriptComparison(stage).playVanishedLeader();

@@ -13,10 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
-/// All servers of a secure cluster are lost, and restored from a snapshot in which Patroni has another primary. That
-/// member is a replica by then, and lacks rows.
-final class RestoredLocks {
+/// All servers are lost, and restored from a snapshot in which Patroni has another primary. That member is a replica by
+/// then, and lacks rows. Patroni keeps running, and nobody acts.
+public final class RestoredLocks {
 
     private static final int ROWS = 100;
 
@@ -31,6 +32,9 @@ final class RestoredLocks {
     private static final String OLD_ADDRESS = "192.0.2.1";
     private static final String NEW_ADDRESS = "192.0.2.2";
 
+    /// Only a restore brings it back.
+    private static final String KEY = "/v1/kv/config/kept";
+
     private static final String PRIMARY = "primary." + Patroni.SERVICE;
 
     private final Stage stage;
@@ -41,11 +45,12 @@ final class RestoredLocks {
         this.clients = clients;
     }
 
-    static RestoredLocks form(Stage stage) {
+    public static RestoredLocks form(Stage stage) {
         Path launcher = stage.cluster().launcher();
         stage.starter()
                 .setForRole(
                         Role.CLIENT, ServiceTemplate.of(launcher, Role.CLIENT).environment());
+        stage.starter().set("CONSUL_SNAPSHOT_URL", "file://" + stage.cluster().share("snapshots"));
         stage.form(3);
         List<LocalAgent> clients =
                 List.of(stage.instances().launchClient(), stage.instances().launchClient());
@@ -53,8 +58,18 @@ final class RestoredLocks {
         return new RestoredLocks(stage, clients);
     }
 
-    void play(String managementToken) {
-        String token = Patroni.createToken(stage.cluster(), server(), managementToken);
+    /// In a cluster with ACLs and TLS.
+    void playSecure(String managementToken) {
+        play(Patroni.createToken(stage.cluster(), server(), managementToken));
+    }
+
+    /// Without ACLs and TLS, nothing keeps Patroni away from the new servers.
+    public void playPlain() {
+        // Consul ignores the token, and the members need it as their password.
+        play(UUID.randomUUID().toString());
+    }
+
+    private void play(String token) {
         try (Patroni former = startMember(clients.getFirst(), token)) {
             former.awaitPrimary();
             try (Patroni current = startMember(clients.getLast(), token)) {
@@ -79,6 +94,7 @@ final class RestoredLocks {
                         .filter(members ->
                                 members.contains(clients.getLast().spec().id()))
                         .isPresent());
+        stage.until("a key for the snapshot", () -> server().put(KEY, "kept") == 200);
         stage.cluster().ask(server(), "snapshot", "save").exits(0);
         stage.report().note("a snapshot has the lock of " + former);
 
@@ -105,7 +121,8 @@ final class RestoredLocks {
             List<LocalAgent> lost = stage.servers();
             lost.forEach(server -> stage.faults().lose(server, "terminate"));
             lost.forEach(_ -> stage.instances().launch());
-            stage.await().anyLog("launcher: restored ");
+            stage.until("the snapshot's key", () -> server().get(KEY).isPresent());
+            stage.report().note("the data is back");
             Instant restored = Instant.now();
 
             try (var dns = new Probe<>(this::isDnsBehindCatalog)) {
@@ -113,12 +130,8 @@ final class RestoredLocks {
                 stage.until("the registration", this::isInCatalog);
                 stage.report().figure("the service is in the catalog after the restore", restored, Instant.now());
                 stage.faults().letPass(SETTLING);
-                reportRows(former, current);
-                stage.report()
-                        .figure(
-                                "times with two primaries",
-                                twoPrimaries.periodsOf(true).size(),
-                                0);
+                requireOnePrimary(former, current);
+                Stage.require(twoPrimaries.count(true) == 0, "there are never two primaries");
                 Duration wrong = dns.periodsOf(true).stream().reduce(Duration.ZERO, Duration::plus);
                 stage.report().figure("DNS is wrong after the registration for", wrong, LONGEST_WRONG_DNS);
                 stage.report()
@@ -129,10 +142,20 @@ final class RestoredLocks {
         }
     }
 
-    private void reportRows(Patroni former, Patroni current) {
-        stage.until("a primary", () -> former.isPrimary() || current.isPrimary());
+    private void requireOnePrimary(Patroni former, Patroni current) {
+        stage.until(
+                "a primary with the lock",
+                () -> leads(former, clients.getFirst()) || leads(current, clients.getLast()));
         Patroni primary = former.isPrimary() ? former : current;
-        stage.report().figure("rows lost", ROWS - Long.parseLong(primary.sql("SELECT count(*) FROM orders")), 0);
+        Stage.require(primary.sql("SELECT count(*) FROM orders").equals(String.valueOf(ROWS)), "no row is lost");
+        stage.report().note(primary + " is the primary, holds the lock, and has all rows");
+    }
+
+    private boolean leads(Patroni member, LocalAgent client) {
+        String lock = "/v1/kv/service/" + Patroni.SERVICE + "/leader";
+        return member.isPrimary()
+                && server().get(lock).orElse("").contains("\"Session\"")
+                && server().get(lock + "?raw").equals(Optional.of(client.spec().id()));
     }
 
     private void register(String address) {

@@ -71,7 +71,7 @@ public final class SecureDrill {
             case ECS_STANDBY_BAD -> deployClients(ClientDeployment::playBadRevision);
             case ECS_SCALE_IN -> endClient(ClientEnd::scaleIn);
             case ECS_CLIENT_CRASH -> endClient(ClientEnd::crashHangAndReboot);
-            case RESTORED_LOCKS -> RestoredLocks.form(stage).play(secret(MANAGEMENT));
+            case RESTORED_LOCKS -> RestoredLocks.form(stage).playSecure(secret(MANAGEMENT));
             default -> playUnderEcs(scenario);
         }
         if (WITH_SOUND_CATALOG.contains(scenario)) {

@@ -66,6 +66,7 @@ public enum Scenario {
     TORN_SNAPSHOT("all are lost, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
     SHARED_STORE("two new clusters have the store of a lost one: at most one gets its snapshots"),
+    RESTORED_LOCKS_PLAIN("as restored-locks, without ACLs and TLS, so that Patroni reaches the new servers at once"),
     SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
     SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
     SECURE_MAJORITY("with ACLs and TLS, 2 of 3 servers are terminated and replaced"),
@@ -110,7 +111,7 @@ public enum Scenario {
     FAILOVER_2("the same with raft_multiplier 2, the templates': the median loss is at most 5 s"),
     FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
     ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
-    ALARMS_LOSS("all servers are lost: silence, then a waiting restore and an old snapshot"),
+    ALARMS_LOSS("all servers are lost: silence, then a waiting restore"),
     ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
     ALARMS_CERTIFICATE("the servers' certificate has 10 days left"),
     ALARMS_DISK("a server's disk fills up; needs user namespaces"),
@@ -200,7 +201,8 @@ public enum Scenario {
                         ECS_CLIENTS,
                         ECS_STANDBY,
                         ECS_STANDBY_BAD,
-                        RESTORED_LOCKS)
+                        RESTORED_LOCKS,
+                        RESTORED_LOCKS_PLAIN)
                 .contains(this);
     }
 
