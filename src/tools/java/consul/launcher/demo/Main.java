@@ -290,11 +290,16 @@ public final class Main {
             servers.forEach(server -> living.remove(server.spec().id()));
             return living.equals(Set.of(client.spec().id()));
         });
-        if (servers.isEmpty()) {
+        boolean areAllLost = servers.isEmpty();
+        if (areAllLost) {
             progress.event("no server is left that has the data, but there is a snapshot");
         }
         for (LocalAgent server : startMissingServers()) {
             progress.event("EC2: " + server + " takes its place");
+        }
+        if (areAllLost && !agents.recoverByThemselves()) {
+            Path exec = directory.resolve(servers.getFirst().spec().address());
+            row("Restore by hand", exec + " consul-launcher snapshot restore latest   when the launcher asks for it");
         }
     }
 
@@ -323,17 +328,14 @@ public final class Main {
         return first.voters().stream().filter(living::contains).count();
     }
 
-    /// Of the oldest server, since the others have no data to recover, and of the one that restores a snapshot.
+    /// Of the oldest server, since the others have no data to recover, and all say the same of a restore.
     private void showRecovery() {
-        for (LocalAgent server : servers) {
-            RECOVERY.matcher(server.log())
-                    .results()
-                    .map(found -> found.group(1))
-                    .filter(text -> server.equals(servers.getFirst()) || text.startsWith("restor"))
-                    .map(text -> "launcher of " + server.spec().id() + ": " + text)
-                    .filter(shown::add)
-                    .forEach(progress::event);
-        }
+        LocalAgent oldest = servers.getFirst();
+        RECOVERY.matcher(oldest.log())
+                .results()
+                .map(found -> "launcher of " + oldest.spec().id() + ": " + found.group(1))
+                .filter(shown::add)
+                .forEach(progress::event);
     }
 
     private static void row(String name, String text) {

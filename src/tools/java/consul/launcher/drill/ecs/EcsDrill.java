@@ -163,8 +163,7 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         ecs.report("lookups", began);
     }
 
-    /// A client starts between the new cluster's first leader and the restore, and gets its certificate from an
-    /// authority that the restore replaces.
+    /// The new servers wait for a person, and ECS leaves them alone. A client starts meanwhile.
     private void restored() {
         stage.endWrites();
         stage.cluster().ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
@@ -172,14 +171,16 @@ record EcsDrill(Stage stage, EcsCluster ecs) {
         old.forEach(server -> ecs.servers().lose(server.spec()));
         stage.starter().set("CONSUL_SNAPSHOT_RESTORE", "advise");
         old.forEach(_ -> ecs.servers().adopt(stage.instances().launch()));
-        LocalAgent leader = stage.await().anyLog("By hand: consul-launcher snapshot restore ");
+        stage.await().blockedRestore(stage.servers(), "");
         LocalAgent early = ecs.clients().adopt(stage.instances().launchClient());
-        stage.until(early + " to be ready", early::isReady);
+        stage.until("Consul on " + early, () -> !early.processes("consul").isEmpty());
+        ecs.servers().awaitHealthy();
 
-        stage.cluster().ask(leader, "snapshot", "restore", "--yes", "latest").exits(0);
+        stage.restoreByHand();
         Instant restored = Instant.now();
         awaitWorkingClients(early);
         stage.report().figure("all clients work after the restore", restored, Instant.now());
+        Stage.require(ecs.servers().replaced().isEmpty(), "ECS replaces no server for the restore");
         ecs.failService(ecs.applications().getFirst());
 
         ecs.servers().deploy();

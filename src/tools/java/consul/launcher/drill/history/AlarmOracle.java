@@ -26,8 +26,7 @@ final class AlarmOracle implements AutoCloseable {
 
     private static final int WRITE_MILLIS = 3000;
 
-    /// A key outside this prefix would block a restore.
-    private static final String KEY = "/v1/kv/consul-launcher/drill";
+    private static final String KEY = "/v1/kv/alarms";
 
     private enum Truth {
         ALL_FAIL,

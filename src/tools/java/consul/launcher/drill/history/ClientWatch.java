@@ -42,9 +42,8 @@ final class ClientWatch implements AutoCloseable {
     /// The pause between two rounds of lookups.
     private static final Duration PACE = Duration.ofSeconds(3);
 
-    /// What a server's Consul logs when a server starts or returns, and when a snapshot is restored.
-    private static final Pattern SERVER_CHANGE =
-            Pattern.compile("(?m)^(\\S+) \\[INFO] .*(?:Adding LAN server|restored user snapshot)");
+    /// What a server's Consul logs when a server starts or returns.
+    private static final Pattern SERVER_CHANGE = Pattern.compile("(?m)^(\\S+) \\[INFO] .*Adding LAN server");
 
     private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXX");
 

@@ -110,10 +110,6 @@ public final class HistoryDrill {
         for (int i = 0; i < HistoryPlan.CLIENTS; i++) {
             clientAgents.add(clients.adopt(stage.instances().launchSecureClientByTag()));
         }
-        writeAsPlanned();
-    }
-
-    private void writeAsPlanned() {
         stage.writes().sendThrough(plan.hasWriter() ? clientAgents : List.of());
     }
 
@@ -167,25 +163,23 @@ public final class HistoryDrill {
         }
     }
 
-    /// The application doesn't write between the loss and the restore, since one key in the new cluster blocks a
-    /// restore.
     private void enter(TotalLoss phase, HistoryFaults faults) {
         switch (phase) {
             case TERMINATE_ALL -> {
                 faults.terminateAll();
-                stage.writes().sendThrough(List.of());
                 restore.noteLoss();
             }
             case REPLACE_ALL -> faults.replaceAll();
-            case NEW_LEADER -> {
+            case NEW_SERVERS -> {
                 faults.end();
-                stage.until("a leader of the new servers", () -> Stage.knowLeader(stage.servers()));
-                stage.report().note("the new servers have a leader");
+                stage.until(
+                        "Consul on the new servers",
+                        () -> stage.servers().stream().allMatch(LocalAgent::answers));
+                stage.report().note("the new servers run");
             }
             case RESTORE -> {
                 faults.end();
                 restore.complete();
-                writeAsPlanned();
             }
         }
     }

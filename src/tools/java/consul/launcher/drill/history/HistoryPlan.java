@@ -93,8 +93,8 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
     enum TotalLoss implements Event {
         TERMINATE_ALL,
         REPLACE_ALL,
-        /// All faults end, and the new, empty cluster elects a leader.
-        NEW_LEADER,
+        /// All faults end, and Consul runs on each new server.
+        NEW_SERVERS,
         RESTORE;
 
         @Override
@@ -203,7 +203,7 @@ record HistoryPlan(String restoreMode, Duration gap, boolean hasWriter, List<Ste
             sometimes(this::strikeClientAndWait);
             add(TotalLoss.REPLACE_ALL);
             sometimes(this::strikeClient);
-            add(TotalLoss.NEW_LEADER);
+            add(TotalLoss.NEW_SERVERS);
             strikeClientAndWait();
             add(TotalLoss.RESTORE);
         }

@@ -2,7 +2,6 @@ package consul.launcher.drill.history;
 
 import consul.launcher.drill.history.LossOracle.Window;
 import consul.launcher.drill.stage.Stage;
-import consul.launcher.testkit.Running;
 import consul.launcher.testkit.Unchecked;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +12,6 @@ import java.util.Optional;
 
 /// The snapshots of a random history, and the restore after a loss of all servers.
 final class HistoryRestore {
-
-    private static final String ADVICE = "By hand: consul-launcher snapshot restore ";
 
     /// The time with which a snapshot's name begins.
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX");
@@ -64,16 +61,11 @@ final class HistoryRestore {
         return allowedLoss;
     }
 
-    /// Returns when the snapshot is restored: by the leader's operator on `auto`, otherwise by a person.
+    /// Returns when the snapshot is restored: by the launchers on `auto`, otherwise by a person.
     void complete() {
-        if (mode.equals("auto")) {
-            stage.await().anyLog("launcher: restored ");
-            return;
+        if (mode.equals("advise")) {
+            stage.restoreByHand();
         }
-        stage.await().anyLog(ADVICE);
-        Running.Finished said =
-                stage.cluster().ask(stage.instances().leader(), "snapshot", "restore", "--yes", "latest");
-        Stage.require(said.exitCode() == 0, "snapshot restore succeeds: " + said);
-        stage.report().note("a person has restored the newest snapshot");
+        stage.await().anyLog("launcher: restored ");
     }
 }

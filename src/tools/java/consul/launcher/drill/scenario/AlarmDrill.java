@@ -89,10 +89,10 @@ public final class AlarmDrill {
         LocalAgent server = stage.instances().launch();
         stage.instances().launch();
         stage.instances().launch();
-        await("waiting", "old-snapshot");
+        await("waiting");
         Stage.require(showStatus(server) == 2, "the status is critical");
         cluster.ask(server, "snapshot", "inspect", "latest").exits(0);
-        cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
+        stage.restoreByHand();
         awaitCalm();
     }
 
