@@ -45,6 +45,10 @@ class Agents:
         environment["CONSUL_HTTP_TOKEN"] = str(uuid.UUID(environment["CONSUL_ACL_MANAGEMENT_TOKEN"]))
         return self.output_of(lambda: subprocess.run(words, env=environment, capture_output=True, text=True, check=False))
 
+    def restore_by_hand(self) -> None:
+        """Without EC2, a new server that finds snapshots waits for a person, and has no leader until then."""
+        self.output_on_server("consul-launcher", "snapshot", "restore", "--yes", "latest")
+
     def output_of(self, attempt: Callable[[], subprocess.CompletedProcess[str]]) -> str:
         """Repeats the attempt until it succeeds."""
         end = time.monotonic() + PATIENCE_SECONDS

@@ -234,7 +234,7 @@ class Life:
 
     def a_new_cluster_restores_from_the_kept_bucket(self) -> None:
         with self.agents("new", "restoring") as agents:
-            agents.output_on_server("consul-launcher", "snapshot", "restore", "--yes", "latest")
+            agents.restore_by_hand()
             require(agents.output_on_server("consul", "kv", "get", "kept") == "state", "the key has another value")
 
     def an_instance_resolves_services_and_other_names(self) -> None:
@@ -242,6 +242,7 @@ class Life:
         script.write_text(self.new.output("dns"))
         words = ["bin/lib/module/resolve-on-instance", str(script), "consul.service.consul", "vpc.example"]
         with self.agents("new", "resolving") as agents:
+            agents.restore_by_hand()
             found = agents.output_of(lambda: subprocess.run(words, capture_output=True, text=True, check=False))
         require(found.split() == [ADDRESSES["server"], "10.0.0.9"], f"it finds {found}")
 
