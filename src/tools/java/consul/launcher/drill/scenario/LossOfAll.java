@@ -73,11 +73,11 @@ final class LossOfAll {
             awaitApplications(lock);
             stage.report().note("the applications read, write and get their lock again");
 
-            Stage.require(readers.wrongAnswers(replaced).isEmpty(), "no answer is wrong");
             Stage.require(lock.doubleGrants() == 0, "the lock never has two holders");
             List<Instant> lost = stage.lostWrites();
             Stage.require(lost.stream().noneMatch(saved::isAfter), "the snapshot's writes are back");
             Stage.require(lost.stream().noneMatch(replaced::isBefore), "no write of the new cluster is lost");
+            Stage.require(readers.wrongAnswers(replaced).isEmpty(), "no answer is wrong");
         }
         requireSameState();
     }
