@@ -173,6 +173,7 @@ public final class SecureDrill {
         checks().runAll(stage.instances().address(42));
     }
 
+    /// The restore would make the snapshot's tokens work again, so it waits for a person.
     private void restore() {
         stage.endWrites();
         cluster.ask(stage.servers().getFirst(), "snapshot", "save").exits(0);
@@ -180,6 +181,7 @@ public final class SecureDrill {
         use(ClusterSecrets.tokens());
         cluster.useToken(secret(MANAGEMENT));
         LocalAgent server = launchServers();
+        stage.restoreByHand();
         stage.await().anyLog("launcher: restored ");
         Instant restored = Instant.now();
         awaitTokens(server);

@@ -75,7 +75,7 @@ public enum Scenario {
     SECURE_FROM_STRICT("2 of 3 strict servers are lost, and their replacements aren't strict"),
     SECURE_NEW_TOKEN("2 of 3 servers are lost, and their replacements have a new agent token"),
     SECURE_WIDE_POLICY("a restore brings a snapshot's wider policy back, and the leader narrows it again"),
-    SECURE_RESTORED("with ACLs and TLS, all servers are lost, and the new ones have other tokens than the snapshot"),
+    SECURE_RESTORED("with ACLs and TLS, all are lost, and the new servers have other tokens: a person restores"),
     SECONDARY("a secondary datacenter is deployed and recovered: the primary's ACLs stay as they are"),
     SECONDARY_RESTORED("all its servers are lost under applications: as restored, and it follows the primary again"),
     SECURE_RUNNING("under ECS a running cluster gets ACLs, TLS and a gossip key by three deployments"),
