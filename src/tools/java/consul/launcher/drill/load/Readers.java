@@ -62,12 +62,17 @@ public final class Readers implements AutoCloseable {
 
     /// Begins to ask at this agent too. Consul's DNS makes stale reads by default.
     public void startAt(LocalAgent agent) {
+        startByHttpAt(agent);
+        start(agent, "the service by DNS", () -> resolve(agent));
+    }
+
+    /// As above, without DNS.
+    public void startByHttpAt(LocalAgent agent) {
         String address = "\"" + SERVICE.addresses().getFirst() + "\"";
         start(agent, "the key", () -> read(agent, KEY + "?raw", VALUE));
         start(agent, "the key, stale,", () -> read(agent, KEY + "?raw&stale", VALUE));
         start(agent, "the service by HTTP", () -> read(agent, LOOKUP, address));
         start(agent, "the service by HTTP, stale,", () -> read(agent, LOOKUP + "&stale", address));
-        start(agent, "the service by DNS", () -> resolve(agent));
     }
 
     private void start(LocalAgent agent, String question, Supplier<Verdict> ask) {

@@ -138,7 +138,7 @@ final class LossOfAll {
         old.forEach(server -> stage.faults().lose(server, "terminate"));
         meanwhile.run();
         Instant started = Instant.now();
-        old.forEach(_ -> readers.startAt(stage.instances().launch()));
+        old.forEach(_ -> readAtServer(stage.instances().launch()));
         try (var memory = new Probe<>(this::peakOfOperators)) {
             awaitData("data served after the new servers' start", stage.servers(), started);
             awaitData("and at the client", List.of(client), started);
@@ -153,6 +153,16 @@ final class LossOfAll {
             readers.describeWrongAnswers(started).forEach(stage.report()::note);
         }
         return started;
+    }
+
+    /// The client asks one server at a time, and so could miss one that answers wrongly.
+    private void readAtServer(LocalAgent server) {
+        if (stage.cluster().token().isEmpty()) {
+            readers.startAt(server);
+        } else {
+            // With the variables of ACLs a server has no default token, so its own DNS never finds a service.
+            readers.startByHttpAt(server);
+        }
     }
 
     private void awaitData(String figure, List<LocalAgent> agents, Instant started) {
