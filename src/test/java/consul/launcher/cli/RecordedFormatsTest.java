@@ -14,8 +14,10 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.NewServerMark;
 import consul.launcher.agent.data.NodeIdMark;
+import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
+import consul.launcher.operator.restore.RestoreNote;
 import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import consul.launcher.testkit.Unchecked;
@@ -38,10 +40,10 @@ final class RecordedFormatsTest {
 
     /// The files that a test opens, and `pause`, which is only a lock.
     private static final Pattern TESTED = Pattern.compile("""
-            store/(cluster|held|restored-index|restore(-[0-9a-f-]+)?|.+\\.snap)
+            store/(cluster|held|restored-index|restores|restore(-[0-9a-f-]+)?|.+\\.snap)
             | [a-z-]+/(node-id|raft/peers\\.json)
             | [a-z-]+/launcher/(audit\\.log|bootstrap|caught-up|default-tokens|founder|journal|ledger|ledger\\.complete
-                    |node-id-made|owner|pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|snapshots)
+                    |node-id-made|owner|pause|peers\\.json|progress|quorum-lost|raft-empty-since|report|restore|snapshots)
             """, Pattern.COMMENTS);
 
     @TempDir
@@ -81,7 +83,22 @@ final class RecordedFormatsTest {
 
         Optional<String> report = new BootstrapReport(files).read(Instant.EPOCH).map(BootstrapReport.Wait::line);
 
-        assertEquals(format < 9 ? Optional.empty() : Optional.of(text("launcher/bootstrap")), report);
+        assertEquals(
+                format < 9
+                        ? Optional.empty()
+                        : text("launcher/bootstrap").lines().findFirst(),
+                report);
+    }
+
+    @Test
+    void goesOnWithTheRestoreThatAServerOfFormat10HasBegun() throws IOException {
+        var journal = new RestoreJournal(open("10/restoring"));
+
+        journal.cleanUpInterruptedRestore(Optional.of("file:///snapshots"), new RecordedLog().log());
+
+        RestoreNote note = RestoreNote.of(journal).orElseThrow();
+        assertEquals(text("node-id"), note.server().raftId());
+        assertEquals(new RestoreNote.Waiting(), note.stage());
     }
 
     @ParameterizedTest

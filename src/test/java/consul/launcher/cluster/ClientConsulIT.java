@@ -171,24 +171,18 @@ final class ClientConsulIT extends WithSnapshots {
     }
 
     @Test
-    void believesOnlyTheServersAboutRestoresAndSnapshots() {
+    void believesOnlyTheServersAboutSnapshots() {
         prepare("");
         LocalAgent server = startServer(1);
         server.awaitLog("saved snapshot");
         LocalAgent client = ready(startClient(CLIENT));
-        register(client, "consul-restore");
         client.put(REGISTER, "{\"Name\": \"consul-snapshot\", \"Meta\": {\"overdue\": \"2999-01-01T00:00:00Z\"}}");
         LocalCluster.until(
-                "both in the catalog",
-                () -> server.get("/v1/catalog/service/consul-restore")
-                                .orElseThrow()
-                                .contains("consul-restore")
-                        && server.get("/v1/catalog/service/consul-snapshot")
-                                .orElseThrow()
-                                .contains("2999"));
+                "the client's service in the catalog",
+                () -> server.get("/v1/catalog/service/consul-snapshot")
+                        .orElseThrow()
+                        .contains("2999"));
 
-        cluster.ask(client, "wait", "--timeout", "20s").exits(0);
-        ready(startClient(CLIENT + 1));
         Instant overdue = new SnapshotService(open(server), InstantSource.system())
                 .overdueAt()
                 .toOptional()

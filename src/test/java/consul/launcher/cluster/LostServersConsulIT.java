@@ -22,7 +22,7 @@ final class LostServersConsulIT extends WithSnapshots {
     @Test
     void namesTheLossOfAllServersAndWorksAgainAfterTheRestore() {
         prepare("");
-        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
         variables.putAll(ClusterSecrets.all(cluster));
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = startServer(1);
@@ -35,7 +35,7 @@ final class LostServersConsulIT extends WithSnapshots {
         LocalCluster.until(
                 client::logTail, () -> NO_SERVER.matcher(client.log()).find());
         LocalAgent replacement = startServer(2);
-        replacement.awaitLog("By hand: consul-launcher snapshot restore ");
+        LocalCluster.until(replacement::logTail, replacement::isReady);
         client.awaitLog("not healthy: ");
 
         String health = cluster.ask(client, "health").exits(1).stdout();

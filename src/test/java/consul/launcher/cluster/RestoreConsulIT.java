@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -71,6 +72,7 @@ final class RestoreConsulIT extends WithSnapshots {
 
     /// Without a leader Consul knows no token but its agent's recovery token, which these servers don't have.
     @Test
+    @Tag("slow")
     void restoresWithoutAnyTokenThatWorksBeforeTheElection() {
         String token = "7f3c0a52-9d41-4c6b-8e17-2b5d6f8a9c01";
         String acls = "\"primary_datacenter\": \"dc1\", \"acl\": {\"enabled\": true, \"default_policy\": \"deny\"%s}, ";
@@ -89,6 +91,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void restoresAServerInBootstrapMode() {
         prepare("");
         lose(formWithSnapshot(), "terminate");
@@ -102,6 +105,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void restoresOnTheSameInstanceOnceTheStoreIsBack() throws IOException {
         prepare("");
         LocalAgent lost = formWithSnapshot();
@@ -118,6 +122,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void namesAStoreThatDoesNotExistAtTheFirstStartAndGetsReadyOnceItDoes() throws IOException {
         prepare("");
         Files.delete(store());
@@ -152,6 +157,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void startsAnEmptyClusterWhenAWaitingServerIsToldNotToRestore() {
         prepare("");
         lose(formWithSnapshot(), "terminate");
@@ -182,6 +188,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void bringsNoManagementTokenBackThatTheVariableNoLongerHolds() {
         prepare("");
         secure(/* hasAcls= */ true, /* hasTls= */ false);
@@ -194,6 +201,7 @@ final class RestoreConsulIT extends WithSnapshots {
     }
 
     @Test
+    @Tag("slow")
     void takesOutASnapshotThatConsulDiesOfAndRestoresAnOlderOneByHand() throws IOException {
         prepare("");
         lose(formWithSnapshot(), "terminate");

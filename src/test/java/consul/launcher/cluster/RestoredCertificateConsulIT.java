@@ -26,8 +26,7 @@ final class RestoredCertificateConsulIT extends WithSnapshots {
     void aClientThatStartedBesideTheEmptyClusterGetsACertificateOfTheRestoredOne() {
         prepare("\"ports\": {\"https\": 8501}, ");
         variables.putAll(ClusterSecrets.all(cluster));
-        // Otherwise the new cluster may restore itself before the client has its certificate.
-        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
         cluster.useToken(variables.getOrDefault(ClusterSecrets.MANAGEMENT, ""));
         LocalAgent lost = formWithSnapshot();
         lose(lost, "terminate");

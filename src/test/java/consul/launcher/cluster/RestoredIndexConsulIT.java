@@ -46,7 +46,7 @@ final class RestoredIndexConsulIT extends WithSnapshots {
         lose(third, "terminate");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
         LocalAgent fourth = startServer(4);
-        fourth.awaitLog("By hand: consul-launcher snapshot restore");
+        fourth.awaitLog("restore blocked");
         restoreByHand(fourth);
         assertRisenWithin32Bits(fourth, seen);
         assertEquals(1, stored("").size(), "no further snapshot has told the index");
@@ -71,7 +71,7 @@ final class RestoredIndexConsulIT extends WithSnapshots {
     }
 
     @Test
-    void goesOnRisingBeyond32BitsAndWarns() throws IOException {
+    void goesOnRisingBeyond32BitsOnlyByHandAndWarns() throws IOException {
         LocalAgent first = form("auto");
         String raised = "20260101T000000Z_dc1_" + RAISED_INDEX + "_1.8.7_0123456789abcdef.snap";
         Files.createFile(store().resolve(raised));
@@ -82,9 +82,12 @@ final class RestoredIndexConsulIT extends WithSnapshots {
         assertTrue(said.stderr().contains(WARNING), said::toString);
 
         Files.delete(store().resolve(raised));
-        LocalAgent second = replaceAndAwaitRestore(first, 2);
+        lose(first, "terminate");
+        LocalAgent second = startServer(2);
+        second.awaitLog("keep it in 32 bits");
+        Running.Finished again = restoreByHand(second);
         assertTrue(nextIndex(second) > seen);
-        second.awaitLog(WARNING);
+        assertTrue(again.stderr().contains(WARNING), again::toString);
     }
 
     /// The cluster takes one snapshot, and no other is due during the test.

@@ -72,6 +72,7 @@ final class RestoredStateConsulIT extends WithSnapshots {
 
         // Only the restore brings the default token back, so the client is sure to be refused.
         variables.remove("CONSUL_ACL_DEFAULT_TOKEN");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
         LocalAgent server = replaceAndAwaitRefusal(lost, client);
         cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
         register(client, "192.0.2.2");

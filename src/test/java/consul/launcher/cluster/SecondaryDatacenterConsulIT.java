@@ -68,7 +68,7 @@ final class SecondaryDatacenterConsulIT {
     }
 
     @Test
-    void isRestoredOverWhatItHasReplicatedAndRestartsBesideThePrimarysShorterLog() throws IOException {
+    void isRestoredAndRestartsBesideThePrimarysShorterLog() throws IOException {
         LocalAgent primary = startPrimary();
         put(primary, "/v1/acl/policy", "{\"Name\": \"of-a-user\"}");
         put(primary, "/v1/config", "{\"Kind\": \"service-defaults\", \"Name\": \"web\"}");
@@ -81,15 +81,11 @@ final class SecondaryDatacenterConsulIT {
         lost.kill();
 
         LocalAgent replacement = startSecondary(3);
-        LocalCluster.until(
-                replacement::log,
-                () -> replacement.get("/v1/acl/policy/name/of-a-user?stale").isPresent());
         cluster.ec2().command("terminate", "id=" + lost.spec().id());
 
         LocalCluster.until(replacement::log, replacement::isReady);
         assertTrue(replacement.get("/v1/kv/old").isPresent(), replacement::log);
-        // It has no other server to hand its leadership to.
-        replacement.awaitLog(RESTART);
+        assertTrue(replacement.get("/v1/acl/policy/name/of-a-user?stale").isPresent(), replacement::log);
         String byHand = cluster.ask(replacement, "snapshot", "restore", "--yes")
                 .exits(0)
                 .toString();

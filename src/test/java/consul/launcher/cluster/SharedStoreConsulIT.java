@@ -44,15 +44,16 @@ final class SharedStoreConsulIT extends WithSnapshots {
         ofStaging.putAll(variables);
         ofStaging.putAll(cluster.variables("", List.of(subnet.address(4))));
         ofStaging.put("TAG_VALUE", "staging");
+        ofStaging.put("CONSUL_SNAPSHOT_RESTORE", "off");
         ofStaging.put("CONSUL_SNAPSHOT_INTERVAL", "1s");
         ofStaging.put("CONSUL_SNAPSHOT_RETAIN", "1");
         ofStaging.put("TMPDIR", cluster.share("tmp").toString());
     }
 
     @Test
-    void neitherRestoresNorClaimsTheSnapshotsOfAClusterThatRuns() {
+    void neitherRestoresNorLeavesANoteBesideTheSnapshotsOfAClusterThatRuns() {
         ofStaging.put("CONSUL_SNAPSHOT_RESTORE", "auto");
-        LocalAgent staging = startStaging();
+        LocalAgent staging = launchStaging();
 
         LocalCluster.until(
                 staging::logTail, () -> staging.isReady() || staging.log().contains("restore blocked"));
@@ -65,6 +66,10 @@ final class SharedStoreConsulIT extends WithSnapshots {
             Running.Finished screen = cluster.ask(staging, command);
             assertTrue(screen.exitCode() != 0 && screen.stdout().contains("restore blocked"), screen::toString);
         }
+        String refusal =
+                cluster.ask(staging, "snapshot", "restore", "--yes").exits(1).stderr();
+        assertTrue(refusal.contains("nothing was changed"), refusal);
+        assertEquals(checksums, checksums());
     }
 
     /// A job saves this production, so its store may still record servers that were replaced since. The job has no tag.
@@ -73,12 +78,16 @@ final class SharedStoreConsulIT extends WithSnapshots {
         cluster.command(production, "snapshot", "save").without("TAG_").run().exits(0);
         checksums = checksums();
         lose(production, "terminate");
-        LocalAgent staging = startStaging();
+        ofStaging.put("CONSUL_SNAPSHOT_RESTORE", "auto");
+        LocalAgent waiting = launchStaging();
 
         LocalCluster.until(
-                staging::logTail, () -> staging.isReady() || staging.log().contains("another tag or region"));
-        assertFalse(has(staging, "old"));
+                waiting::logTail, () -> waiting.isReady() || waiting.log().contains("another tag or region"));
+        assertFalse(has(waiting, "old"));
 
+        waiting.stop();
+        ofStaging.put("CONSUL_SNAPSHOT_RESTORE", "off");
+        LocalAgent staging = startStaging();
         restoreByHand(staging);
         assertSavesNothing(staging);
     }
@@ -206,11 +215,15 @@ final class SharedStoreConsulIT extends WithSnapshots {
     }
 
     private LocalAgent startStaging() {
-        LocalAgent.Spec spec = LocalAgent.Spec.server("i-0a800000000000004", subnet.address(4));
-        cluster.ec2().command("launch", spec.instance() + ",tag:Role=staging");
-        LocalAgent staging = cluster.start(spec, ofStaging);
+        LocalAgent staging = launchStaging();
         LocalCluster.until(staging::logTail, () -> staging.leader().isPresent());
         return staging;
+    }
+
+    private LocalAgent launchStaging() {
+        LocalAgent.Spec spec = LocalAgent.Spec.server("i-0a800000000000004", subnet.address(4));
+        cluster.ec2().command("launch", spec.instance() + ",tag:Role=staging");
+        return cluster.start(spec, ofStaging);
     }
 
     private void restoreByHand(LocalAgent server) {

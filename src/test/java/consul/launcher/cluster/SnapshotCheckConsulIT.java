@@ -39,10 +39,10 @@ final class SnapshotCheckConsulIT extends WithSnapshots {
     @Test
     void passesSoonAfterARestoreByHand() {
         prepare("");
-        variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
         lose(formWithSnapshot(), "terminate");
         LocalAgent server = startServer(2);
-        awaitCheck(server, "critical", "By hand: consul-launcher snapshot restore");
+        awaitCheck(server, "critical", "consul-launcher snapshot restore latest");
 
         cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
 

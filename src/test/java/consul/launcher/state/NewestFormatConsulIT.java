@@ -28,6 +28,7 @@ final class NewestFormatConsulIT {
     /// These aren't new, but [ClusterLife] leaves them only by chance, or never.
     private static final Pattern UNRECORDED = Pattern.compile("""
             launcher/(complete|cut-off|diverged|fatal-.?|faults|order|other-cluster)(:.*)?
+            | launcher/restore-(incident|order|trial)
             | launcher/report:.(decidesAt|excessLoss)
             | store/replaced-.*
             """, Pattern.COMMENTS);
@@ -97,10 +98,19 @@ final class NewestFormatConsulIT {
             return Stream.empty();
         }
         String text = Unchecked.read(file);
-        if (text.startsWith("{") || text.startsWith("[")) {
-            return JSON_KEY.matcher(text).results().map(key -> key.group(1));
-        }
-        return text.lines().map(line -> withoutValues(line.replaceFirst("=.*", "=")));
+        return isJson(text) ? keysOf(text) : text.lines().flatMap(NewestFormatConsulIT::kindsOf);
+    }
+
+    private static Stream<String> kindsOf(String line) {
+        return isJson(line) ? keysOf(line) : Stream.of(withoutValues(line.replaceFirst("=.*", "=")));
+    }
+
+    private static boolean isJson(String text) {
+        return text.startsWith("{") || text.startsWith("[");
+    }
+
+    private static Stream<String> keysOf(String json) {
+        return JSON_KEY.matcher(json).results().map(key -> key.group(1));
     }
 
     /// Several values in a row count as one, since a list of servers can have any length.

@@ -109,6 +109,8 @@ final class ClusterLife {
     private void restoreIntoNewCluster() {
         terminate(cluster.running());
         LocalAgent server = launch(16);
+        until("a note in the store", () -> Files.exists(file(server, "restore")));
+        copies.copyData(server, "restoring");
         launch(17);
         launch(18);
         until("the restored key", () -> server.get(KEY).isPresent());

@@ -82,8 +82,9 @@ final class ProtectionsConsulIT {
         lose(survivor);
         lose(stranger);
         LocalAgent replacement = servers.start(4, 1, 4);
-        LocalCluster.until(replacement::log, () -> replacement.leader().isPresent());
-        awaitUnlessOn(RESTORE, replacement, "restore blocked");
+        LocalCluster.until(
+                replacement::log,
+                () -> replacement.leader().isPresent() || replacement.log().contains("restore blocked"));
         check(RESTORE, replacement, () -> replacement.get("/v1/kv/old").isPresent());
     }
 
@@ -134,7 +135,6 @@ final class ProtectionsConsulIT {
         for (String output : List.of(status, doctor)) {
             assertTrue(output.contains("nothing acts on CONSUL_ENCRYPT: keep the image's entry point"), output);
             assertTrue(output.contains("BOOTSTRAP_EXPECT, TAG_KEY"), output);
-            assertFalse(output.contains("a restore waits"), output);
         }
     }
 
