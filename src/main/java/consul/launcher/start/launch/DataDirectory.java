@@ -3,6 +3,7 @@ package consul.launcher.start.launch;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.ConsulFiles;
 import consul.launcher.agent.data.DataDamage;
 import consul.launcher.agent.data.LauncherFiles;
@@ -254,7 +255,8 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /// Takes out a restored snapshot that this start doesn't want, or that has ended the container twice.
+    /// Takes out a restored snapshot that this start doesn't want, or that has ended the container twice. What the last
+    /// start waited for no longer counts.
     private void settleInterruptedRestore() {
         if (!Files.isExecutable(data)) {
             return;
@@ -264,8 +266,10 @@ public final class DataDirectory implements AutoCloseable {
                 .location()
                 .filter(_ -> plan.defersBootstrap() && new FailSafe(settings).restoresSnapshots())
                 .map(Object::toString);
+        LauncherFiles files = new LauncherFiles(data);
+        new BootstrapReport(files).delete();
         try {
-            new RestoreJournal(new LauncherFiles(data)).cleanUpInterruptedRestore(store, log);
+            new RestoreJournal(files).cleanUpInterruptedRestore(store, log);
         } catch (IOException e) {
             log.warn("can't settle the restore that this server has begun: " + e.getMessage());
         }
