@@ -38,9 +38,6 @@ public enum ManagedToken {
             operator = "read"
             """;
 
-    /// A rule that a leader up to 0.12.0 writes into the default token's policy. It does no harm.
-    private static final String FORMER_RULE = "service \"consul-restore\" { policy = \"read\" }\n";
-
     private final String policyName;
 
     ManagedToken(String policyName) {
@@ -63,12 +60,6 @@ public enum ManagedToken {
             case DEFAULT -> ofApplications(security);
             case AGENT -> ofAgents(security);
         };
-    }
-
-    /// Whether a policy with these rules needs no change. The [#FORMER_RULE] is ignored, or leaders of two versions
-    /// would undo each other's change during a deployment.
-    boolean isCurrent(String rules, SecuritySettings security) {
-        return rules.replace(FORMER_RULE, "").equals(rules(security));
     }
 
     private static String ofApplications(SecuritySettings security) {

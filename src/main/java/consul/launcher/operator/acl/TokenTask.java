@@ -101,7 +101,7 @@ public final class TokenTask implements Task {
     }
 
     private boolean isOutdated(AclClient.Entry policy, ManagedToken token) throws IOException {
-        return policy.isManaged() && !token.isCurrent(value(acl.rules(policy)), agent.security());
+        return policy.isManaged() && !value(acl.rules(policy)).equals(token.rules(agent.security()));
     }
 
     private void writeRules(Optional<AclClient.Entry> policy, ManagedToken token) throws IOException {
