@@ -6,7 +6,6 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.LockFile;
-import consul.launcher.agent.data.RestoredSnapshot;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.log.Log;
@@ -139,7 +138,7 @@ final class TaskFactory {
                 goal.servers(),
                 StoreOwner.scopeOf(settings, known(assignment.region())),
                 store,
-                new DiskRaftSeed(settings, store, own, new RestoredSnapshot(files.files()), log),
+                new DiskRaftSeed(settings, store, own, files.files().restoredSnapshot(), log),
                 observer.agents(),
                 consul,
                 files,

@@ -58,6 +58,10 @@ public class DataFiles {
         return data;
     }
 
+    public RestoredSnapshot restoredSnapshot() {
+        return new RestoredSnapshot(this);
+    }
+
     /// Empty if the file is missing.
     public Optional<String> read(String name) throws IOException {
         // A shortcut: each poll checks for files that are usually missing.

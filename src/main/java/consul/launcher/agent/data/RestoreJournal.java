@@ -118,7 +118,7 @@ public record RestoreJournal(LauncherFiles files) {
     }
 
     private RestoredSnapshot snapshot() {
-        return new RestoredSnapshot(files.files());
+        return files.files().restoredSnapshot();
     }
 
     private List<String> lines() throws IOException {

@@ -26,7 +26,7 @@ import java.util.zip.CheckedOutputStream;
 ///
 /// The snapshot first names this server as a non-voter, so that it can't be elected before the others have loaded
 /// theirs. The others are voters in it, so that no server without raft data takes this one for a blank server.
-public record RestoredSnapshot(DataFiles files) {
+public class RestoredSnapshot {
 
     private static final String NAME = "restored";
 
@@ -57,6 +57,16 @@ public record RestoredSnapshot(DataFiles files) {
 
     private interface Change {
         void of(HeldDirectory snapshots) throws IOException;
+    }
+
+    private final DataFiles files;
+
+    protected RestoredSnapshot(DataFiles files) {
+        this.files = files;
+    }
+
+    public DataFiles files() {
+        return files;
     }
 
     public State state() throws IOException {
