@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NodeIdMark;
+import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.servers.Agents;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.log.Log;
@@ -12,6 +13,7 @@ import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Message;
 import consul.launcher.common.protocol.Message.Call;
 import consul.launcher.common.settings.RecoverySettings;
+import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.common.time.Timed;
 import consul.launcher.host.process.AgentControl;
 import consul.launcher.operator.aws.Ec2InstanceLookup;
@@ -20,6 +22,10 @@ import consul.launcher.operator.bootstrap.Restorer;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.raft.RaftCopier;
+import consul.launcher.operator.restore.RaftSeed;
+import consul.launcher.operator.restore.RestoreContext;
+import consul.launcher.operator.restore.RestoreWatch;
+import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Step;
 import consul.launcher.watch.dispatch.ConsulPause;
@@ -36,6 +42,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -65,6 +72,11 @@ public final class InProcessLauncher {
             return new Timed<>(AgentState.Instance.RUNNING, Instant.EPOCH);
         }
 
+        /// Empty if the server restores nothing.
+        default Optional<Snapshots> snapshots() {
+            return Optional.empty();
+        }
+
         default Executor background() {
             return Runnable::run;
         }
@@ -73,6 +85,9 @@ public final class InProcessLauncher {
             return QuorumPolicy.decide(facts);
         }
     }
+
+    /// What a server restores a lost cluster with.
+    public record Snapshots(SnapshotSettings settings, Set<String> scope, SnapshotStore store, RaftSeed seed) {}
 
     private record Operator(SimulatedProcess process, QuorumTask task, Log log) {}
 
@@ -112,7 +127,7 @@ public final class InProcessLauncher {
         String owner = world.defersBootstrap() ? instanceId : "";
         this.bootstrap = new DeferredBootstrap(
                 world.defersBootstrap(),
-                /* mayRestore= */ false,
+                /* mayRestore= */ world.snapshots().isPresent(),
                 owner,
                 process.connect(Agents.class, agents),
                 pause,
@@ -123,12 +138,18 @@ public final class InProcessLauncher {
     /// What a launcher does before it starts Consul.
     public void settle() {
         Map<String, String> texts = world.disk().texts;
-        if (texts.containsKey("launcher/journal") || texts.containsKey("launcher/peers.json")) {
-            try {
-                new LauncherFiles(world.disk()).journal().cleanUpInterruptedRecovery(log);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+        var files = new LauncherFiles(world.disk());
+        Optional<String> store = world.snapshots()
+                .filter(_ -> world.defersBootstrap())
+                .flatMap(snapshots -> snapshots.settings().location())
+                .map(Object::toString);
+        try {
+            if (texts.containsKey("launcher/journal") || texts.containsKey("launcher/peers.json")) {
+                files.journal().cleanUpInterruptedRecovery(log);
             }
+            new RestoreJournal(files).cleanUpInterruptedRestore(store, log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -182,7 +203,7 @@ public final class InProcessLauncher {
     }
 
     /// Returns whether Consul is to be started again.
-    boolean consulDied(int exitCode) {
+    public boolean consulDied(int exitCode) {
         return pause.consulDied(exitCode);
     }
 
@@ -213,7 +234,7 @@ public final class InProcessLauncher {
         RecoveryContext context = new RecoveryContext(
                 settings,
                 world.goal(),
-                Restorer.NONE,
+                world.snapshots().map(snapshots -> restorer(snapshots, started)).orElse(Restorer.NONE),
                 observer,
                 world::decide,
                 started.files(world.disk()),
@@ -223,6 +244,20 @@ public final class InProcessLauncher {
                 world.background(),
                 started.log(world::log));
         return new Operator(started, new QuorumTask(context), context.log());
+    }
+
+    private Restorer restorer(Snapshots snapshots, SimulatedProcess started) {
+        return new RestoreWatch(new RestoreContext(
+                snapshots.settings(),
+                world.goal().servers(),
+                snapshots.scope(),
+                started.connect(SnapshotStore.class, snapshots.store()),
+                started.connect(RaftSeed.class, snapshots.seed()),
+                started.connect(Agents.class, agents),
+                started.connect(ConsulControl.class, pause),
+                started.files(world.disk()),
+                world,
+                started.log(world::log)));
     }
 
     private void cleanUpAfterKilledOperator() {

@@ -2,6 +2,7 @@ package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.RestoredSnapshot;
 import consul.launcher.common.log.Log;
 import consul.launcher.operator.raft.RaftCopier;
 import java.io.IOException;
@@ -70,6 +71,12 @@ final class SimulatedProcess {
 
     LauncherFiles files(DataFiles disk) {
         return new LauncherFiles(new DataFiles(disk.data()) {
+            @Override
+            public RestoredSnapshot restoredSnapshot() {
+                begin("restoredSnapshot");
+                return disk.restoredSnapshot();
+            }
+
             @Override
             public Optional<String> read(String name) throws IOException {
                 begin("read " + name);

@@ -112,7 +112,7 @@ final class EmptyClusterOracle {
         return servers().anyMatch(other -> other != server && !other.isEnding() && other.disk.has(entry, last));
     }
 
-    private boolean holdsOtherData(SimulatedServer server, SimulatedServer other) {
+    boolean holdsOtherData(SimulatedServer server, SimulatedServer other) {
         return !server.isEnding() && !server.disk.isRelatedTo(other.disk) && used.contains(server.disk.log.getFirst());
     }
 

@@ -54,7 +54,19 @@ final class Oracle {
         /// What a launcher gave as its reason for doing nothing wasn't so.
         FALSE_REASON,
         /// The faults had stopped, a person did all that the launchers advised, and the cluster didn't come back.
-        NO_PROGRESS
+        NO_PROGRESS,
+        /// A server has another restored state than its leader.
+        TWO_STATES,
+        /// A voter could be elected while a living voter of its plan lacked the snapshot.
+        VOTER_WITHOUT_SNAPSHOT,
+        /// An empty cluster was elected while the store had snapshots.
+        SNAPSHOTS_IGNORED,
+        /// A restored cluster was elected while an instance held the data of an earlier one.
+        RESTORED_BESIDE_DATA,
+        /// A restore changed the raft directory of a running Consul, or one with other data.
+        RAFT_DIRECTORY_HARMED,
+        /// The faults had stopped, and the restore waited for a person although none was needed, or named no step.
+        NEEDLESS_WAIT
     }
 
     /// What is counted, to show that the histories have much to do wrong in them.
@@ -72,7 +84,13 @@ final class Oracle {
         BOOTSTRAP,
         REFUSED_START,
         DATA_REPLACED,
-        STEP_OF_PERSON
+        STEP_OF_PERSON,
+        RESTORE,
+        SECOND_RESTORE,
+        COMPETING_PLANS,
+        SNAPSHOT_TAKEN_OUT,
+        DEATH_BY_SNAPSHOT,
+        BLOCKED_RESTORE
     }
 
     /// How far apart a launcher's polls of other servers may be.

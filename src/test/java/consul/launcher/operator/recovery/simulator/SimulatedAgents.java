@@ -2,7 +2,6 @@ package consul.launcher.operator.recovery.simulator;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
@@ -37,8 +36,7 @@ final class SimulatedAgents implements Agents {
 
     @Override
     public ApiAnswer<List<String>> peers() {
-        List<String> peers =
-                server.disk.config().slots().stream().map(RaftServer::address).toList();
+        List<String> peers = server.disk.peers();
         return server.up ? new ApiAnswer.Ok<>(peers) : answer(server, peers);
     }
 
@@ -62,7 +60,7 @@ final class SimulatedAgents implements Agents {
                 continue;
             }
             if (server.canAsk(other) || other == server) {
-                found.put(host, other.disk.isBlank() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS);
+                found.put(host, other.disk.peers().isEmpty() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS);
             } else if (history.weakness == Weakness.SILENT_HAS_NO_PEERS) {
                 found.putIfAbsent(host, PeerProbe.NO_PEERS);
             }
@@ -146,10 +144,11 @@ final class SimulatedAgents implements Agents {
         return of.knowsLeader(history.now) ? of.leaderAddress : "";
     }
 
-    private static <T> ApiAnswer<T> answer(SimulatedServer of, T value) {
+    private <T> ApiAnswer<T> answer(SimulatedServer of, T value) {
         if (!of.up) {
             return new ApiAnswer.Unreachable<>("down", false);
         }
-        return of.deniesAcl ? new ApiAnswer.Denied<>("operator = \"read\"") : new ApiAnswer.Ok<>(value);
+        boolean isDenied = of.deniesAcl || (history.deniesWithoutLeader && !of.knowsLeader(history.now));
+        return isDenied ? new ApiAnswer.Denied<>("operator = \"read\"") : new ApiAnswer.Ok<>(value);
     }
 }

@@ -1,5 +1,7 @@
 package consul.launcher.operator.recovery.simulator;
 
+import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.data.RestoredSnapshot.State;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,6 +53,9 @@ final class SimulatedDisk {
     /// When Consul first started with it.
     long begun = Entry.NEVER;
 
+    /// Of the restored snapshot, which stands here as the first entry of the log.
+    State restored = State.ABSENT;
+
     /// By name below the data directory.
     final Map<String, String> files = new HashMap<>();
 
@@ -90,7 +95,31 @@ final class SimulatedDisk {
         if (!recovered.isNone() && recoveredAt >= last) {
             return recovered;
         }
+        if (last == 1 && restored == State.HELD_BACK) {
+            SimulatedConfig voters = log.getFirst().config;
+            return voters.with(
+                    new RaftServer(raftId, voters.slot(raftId).orElseThrow().address(), false));
+        }
         return last == 0 ? SimulatedConfig.NONE : log.get(last - 1).config;
+    }
+
+    /// What `/v1/status/peers` lists. A server that is held back leaves itself out.
+    List<String> peers() {
+        return config().slots().stream()
+                .filter(slot -> slot.voter() || restored != State.HELD_BACK)
+                .map(RaftServer::address)
+                .toList();
+    }
+
+    /// Whether raft has stored anything beside the restored snapshot.
+    boolean hasOtherData() {
+        return log.size() > (restored == State.ABSENT ? 0 : 1);
+    }
+
+    void takeOutRestored() {
+        truncate(0);
+        commit = 0;
+        restored = State.ABSENT;
     }
 
     long lastTerm() {

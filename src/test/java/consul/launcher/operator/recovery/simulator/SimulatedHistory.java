@@ -52,6 +52,14 @@ final class SimulatedHistory {
     /// Whether the servers have lifecycle hooks, as with the templates.
     boolean hasHooks = true;
 
+    /// Whether the agents deny the launchers' token while they know no leader.
+    boolean deniesWithoutLeader;
+
+    /// Empty if the servers have no snapshot store.
+    Optional<SimulatedRestore> restore = Optional.empty();
+
+    final Interleaving interleaving;
+
     /// Whether gossip has something to notice.
     boolean changed = true;
 
@@ -64,6 +72,7 @@ final class SimulatedHistory {
     private SimulatedHistory(long seed, SplittableRandom random, Weakness weakness, Setup setup) {
         this.random = random;
         this.kills = new SplittableRandom(~seed);
+        this.interleaving = new Interleaving(kills, () -> now);
         this.setup = setup;
         this.size = setup.size();
         this.weakness = weakness;
@@ -92,6 +101,23 @@ final class SimulatedHistory {
         history.cloud.tagSeconds = history.random.nextBoolean() ? 0 : 60;
         new Plots(history, /* hasLongAbsences= */ true).chooseByChance();
         return history;
+    }
+
+    /// A cluster with a snapshot store loses all its servers.
+    static SimulatedHistory ofTotalLoss(long seed, RestoreWeakness weakness) {
+        var random = new SplittableRandom(seed);
+        int size = List.of(1, 3, 3, 3, 5).get(random.nextInt(5));
+        var setup = new Setup(size, settings(random), SimulatedNaming.of(seed, false), random.nextInt(3) == 0);
+        var history = new SimulatedHistory(seed, random, Weakness.NONE, setup);
+        history.hasHooks = random.nextBoolean();
+        history.deniesWithoutLeader = random.nextInt(5) == 0;
+        new RestorePlots(history, history.addStore(weakness)).chooseByChance();
+        return history;
+    }
+
+    SimulatedRestore addStore(RestoreWeakness missingGuard) {
+        restore = Optional.of(new SimulatedRestore(this, missingGuard));
+        return restore.get();
     }
 
     private static SimulatedHistory withoutStory(long seed, Weakness weakness) {
@@ -158,14 +184,31 @@ final class SimulatedHistory {
         return setup.killsOperators() && !isHealed;
     }
 
+    boolean isHealed() {
+        return isHealed;
+    }
+
+    /// Adds to the story, unless the faults have stopped by then.
+    void after(int seconds, Runnable what) {
+        story.at(now - shift + seconds, what);
+    }
+
     Oracle run() {
-        while (now - shift < ENDS && !oracle.hasSeenEnough()) {
+        while (now - shift < ENDS && !oracle.hasSeenEnough() && !hasRestoreEnded()) {
             step();
         }
-        if (!settlesWithin(0)) {
+        if (!settlesWithin(0) && !restore.map(SimulatedRestore::endsBlocked).orElse(false)) {
             new OnCall(this, story.faults).mend();
         }
+        interleaving.end(() -> launchers.forEach(SimulatedLauncher::killProcesses));
         return oracle;
+    }
+
+    /// Saves the time of the steps in which nothing more would happen.
+    private boolean hasRestoreEnded() {
+        return restore.isPresent()
+                && story.isOver()
+                && (isWell() || restore.get().oracle.waitsForPerson());
     }
 
     /// Returns whether the history is over.
@@ -180,7 +223,7 @@ final class SimulatedHistory {
         return true;
     }
 
-    /// One steady leader, no other cluster, and no server that waits to start or to leave.
+    /// One steady leader, no other cluster, and no server that waits to start, to leave, or to end its restore.
     private boolean isWell() {
         List<SimulatedServer> leaders = leaders();
         if (leaders.size() != 1 || group.holdsAny()) {
@@ -193,6 +236,7 @@ final class SimulatedHistory {
         return cloud.servers.stream()
                 .filter(server -> !server.isEnding())
                 .allMatch(server -> server.disk.isRelatedTo(leader.disk)
+                        && !launcherOf(server).isRestoring()
                         && !launcherOf(server).hasRefusedToStart());
     }
 
@@ -211,8 +255,19 @@ final class SimulatedHistory {
         launchers.forEach(SimulatedLauncher::tick);
         gossip();
         raft.tick(ups, now);
+        restore.ifPresent(SimulatedRestore::tick);
         List.copyOf(launchers).forEach(SimulatedLauncher::poll);
+        interleaving.resumeDue();
         gossip();
+    }
+
+    /// What a launcher does takes one step, in which the others act.
+    void takeStep() {
+        if (interleaving.isInside()) {
+            interleaving.pause(STEP);
+        } else {
+            step();
+        }
     }
 
     private void gossip() {

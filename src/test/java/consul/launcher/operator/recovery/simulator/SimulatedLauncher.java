@@ -4,7 +4,11 @@ import static consul.launcher.testkit.Unchecked.io;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import consul.launcher.agent.api.RaftServer;
+import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.RestoreJournal;
+import consul.launcher.agent.data.RestoredSnapshot;
+import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.common.settings.RecoverySettings;
 import consul.launcher.common.time.Durations;
 import consul.launcher.common.time.Timed;
@@ -23,14 +27,17 @@ import consul.launcher.operator.recovery.RecoveryPlan;
 import consul.launcher.operator.recovery.RepeatedLines;
 import consul.launcher.operator.recovery.Scene;
 import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.restore.RestoreOrder;
 import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.duty.AgentState;
 import consul.launcher.watch.health.AgentObservation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +53,9 @@ final class SimulatedLauncher {
     static final String STRAY = "a person's";
     private static final String PEERS = "raft/peers.json";
 
+    /// The mark by which the next start defers the bootstrap too. Only a history with a store has it.
+    private static final String DEFERRAL = "launcher/founder";
+
     final SimulatedServer server;
     private final Weakness weakness;
     private final SimulatedHistory history;
@@ -58,6 +68,9 @@ final class SimulatedLauncher {
     private long restartAt;
 
     private boolean hasRefusedToStart;
+
+    /// When Consul will have loaded the restored snapshot; it answers nobody until then.
+    private long loadedAt = Long.MAX_VALUE;
 
     /// The plan that was decided last.
     private Optional<RecoveryPlan> plan = Optional.empty();
@@ -84,7 +97,33 @@ final class SimulatedLauncher {
             kill(0);
         } else if (!isAlive() && !isOff && history.now >= Math.max(server.boots, restartAt)) {
             start();
+        } else if (history.now >= loadedAt) {
+            endLoading();
         }
+    }
+
+    private void endLoading() {
+        loadedAt = Long.MAX_VALUE;
+        history.restore.orElseThrow().exitCodeOfLoading(server).ifPresentOrElse(this::endConsul, this::openConsul);
+    }
+
+    /// Consul's process ends. The container ends with it, unless the launcher starts Consul again.
+    void endConsul(int exitCode) {
+        if (run.isEmpty()) {
+            return;
+        }
+        stopConsul();
+        if (run.get().launcher.consulDied(exitCode)) {
+            run.get().resume();
+        } else {
+            kill(ecsPause(history.random));
+        }
+    }
+
+    private void stopConsul() {
+        loadedAt = Long.MAX_VALUE;
+        server.down();
+        history.changed = true;
     }
 
     private void start() {
@@ -97,7 +136,13 @@ final class SimulatedLauncher {
             return;
         }
         run = Optional.of(started);
-        started.launcher.beforeOperation = _ -> killOperatorByChance(started.launcher);
+        if (history.restore.isPresent() && server.disk.isBlank()) {
+            server.disk.files.put(DEFERRAL, "");
+        }
+        started.launcher.beforeOperation = operation -> {
+            killOperatorByChance(started.launcher);
+            history.restore.ifPresent(restore -> restore.before(operation, this));
+        };
         startConsul(!started.defersBootstrap());
     }
 
@@ -110,11 +155,18 @@ final class SimulatedLauncher {
     ///
     /// @param pause the seconds until the next start
     void kill(int pause) {
-        run.ifPresent(killed -> killed.launcher.kill());
+        killProcesses();
         run = Optional.empty();
         restartAt = history.now + pause;
-        server.down();
-        history.changed = true;
+        stopConsul();
+    }
+
+    void killProcesses() {
+        run.ifPresent(killed -> killed.launcher.kill());
+    }
+
+    void killOperator() {
+        run.ifPresent(killed -> killed.launcher.killOperator());
     }
 
     /// The server has left its cluster, and isn't started again.
@@ -145,6 +197,14 @@ final class SimulatedLauncher {
         if (disk.begun == SimulatedDisk.Entry.NEVER) {
             disk.begun = history.now;
         }
+        if (disk.restored == State.ABSENT) {
+            openConsul();
+        } else {
+            loadedAt = history.now + history.restore.orElseThrow().secondsOfTransfer();
+        }
+    }
+
+    private void openConsul() {
         server.up = true;
         server.heard = history.now;
         server.electedAt = history.now;
@@ -171,6 +231,17 @@ final class SimulatedLauncher {
             return;
         }
         Run current = run.get();
+        if (current.holdsPauseLock) {
+            return;
+        }
+        if (server.disk.files.containsKey(DEFERRAL)) {
+            history.interleaving.start(() -> poll(current));
+        } else {
+            poll(current);
+        }
+    }
+
+    private void poll(Run current) {
         current.poll();
         if (current.launcher.isInStep()) {
             return;
@@ -186,6 +257,26 @@ final class SimulatedLauncher {
 
     boolean hasRefusedToStart() {
         return hasRefusedToStart;
+    }
+
+    boolean isRestoring() {
+        return io(new RestoreJournal(new LauncherFiles(new MemoryFiles(server.disk.files)))::exists);
+    }
+
+    /// What `status` shows before the first election.
+    Optional<BootstrapReport.Wait> reportedWait() {
+        return run.flatMap(it -> new BootstrapReport(new LauncherFiles(it.disk)).read(clock.instant()));
+    }
+
+    /// `snapshot restore NAME` on a server that waits.
+    void orderRestore(RestoreOrder order) {
+        try {
+            if (run.isPresent()) {
+                order.write(new LauncherFiles(run.get().disk));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// What `recovery status` shows.
@@ -222,7 +313,7 @@ final class SimulatedLauncher {
     private final class Run implements InProcessLauncher.World {
         private final MemoryFiles disk = new SimulatedFiles();
         private final boolean defersBootstrap =
-                server.hasMetadata && server.disk.isBlank() && weakness != Weakness.BOOTSTRAPS_AT_ONCE;
+                server.hasMetadata && lacksRaftData() && weakness != Weakness.BOOTSTRAPS_AT_ONCE;
         private final SimulatedAgents agents = new SimulatedAgents(server, history);
         private final SimulatedGate gate = new SimulatedGate(server, history, new LauncherFiles(disk), agents);
         private final InProcessLauncher launcher = new InProcessLauncher(history.settings, server.id, this, agents);
@@ -230,6 +321,18 @@ final class SimulatedLauncher {
         private Optional<Decision<RecoveryPlan>> decision = Optional.empty();
         private Ec2Answers round =
                 new Ec2Answers(clock.instant(), Scene.instances(Map.of()), Scene.instances(Map.of()));
+
+        /// Whether another thread is stopping Consul. A poll would wait for its lock on the `ConsulPause`.
+        private boolean holdsPauseLock;
+
+        private boolean lacksRaftData() {
+            return server.disk.isBlank() || server.disk.files.containsKey(DEFERRAL);
+        }
+
+        @Override
+        public Optional<InProcessLauncher.Snapshots> snapshots() {
+            return history.restore.map(restore -> restore.snapshotsOf(server));
+        }
 
         private void poll() {
             var status = AgentObservation.of(agents.leader());
@@ -324,9 +427,10 @@ final class SimulatedLauncher {
 
         @Override
         public void pause() {
-            server.down();
-            history.changed = true;
-            history.step();
+            stopConsul();
+            holdsPauseLock = history.interleaving.isInside();
+            history.takeStep();
+            holdsPauseLock = false;
         }
 
         @Override
@@ -343,13 +447,23 @@ final class SimulatedLauncher {
     /// The disk as one launcher process sees it.
     private final class SimulatedFiles extends MemoryFiles {
 
+        /// The files that expire.
+        private static final Set<String> DATED = Set.of("launcher/bootstrap", "launcher/restore-order");
+
+        private final Map<String, Long> written = new HashMap<>();
+
         private SimulatedFiles() {
             super(server.disk.files);
         }
 
         @Override
         public Instant writtenAt(String name) {
-            return SimulatedEc2.time(server.disk.begun);
+            return SimulatedEc2.time(written.getOrDefault(name, server.disk.begun));
+        }
+
+        @Override
+        public RestoredSnapshot restoredSnapshot() {
+            return history.restore.orElseThrow().seedOf(server);
         }
 
         @Override
@@ -363,8 +477,11 @@ final class SimulatedLauncher {
                 throw new IOException("no space for " + name);
             }
             super.write(name, text);
+            if (history.restore.isPresent() && DATED.contains(name)) {
+                written.put(name, history.now);
+            }
             if (name.equals("launcher/peers.json") || name.equals("launcher/journal")) {
-                history.step();
+                history.takeStep();
             }
         }
 
@@ -373,12 +490,12 @@ final class SimulatedLauncher {
         public void update(String copy, Pass pass, BooleanSupplier late) throws IOException {
             super.update(copy, pass, late);
             if (pass == Pass.LAST) {
-                history.step();
+                history.takeStep();
                 return;
             }
             boolean large = history.random.nextInt(4) == 0;
             for (int i = large ? 8 : 0; i >= 0; i--) {
-                history.step();
+                history.takeStep();
                 assertFalse(late.getAsBoolean());
             }
         }
@@ -389,7 +506,7 @@ final class SimulatedLauncher {
                 oracle.report(Oracle.Kind.STRAY_OVERWRITTEN, history.now, server.id);
             }
             super.link(from, to);
-            history.step();
+            history.takeStep();
         }
 
         @Override

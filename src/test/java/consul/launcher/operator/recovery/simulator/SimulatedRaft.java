@@ -21,10 +21,12 @@ final class SimulatedRaft {
     private final EmptyClusterOracle clusters;
     private final SimulatedAutopilot autopilot;
     private final int expect;
+    private final SimulatedHistory history;
     /// The first entry of a cluster that several servers bootstrap at the same time.
     private final Map<SimulatedConfig, Entry> bootstrapped = new HashMap<>();
 
     SimulatedRaft(SimulatedHistory history) {
+        this.history = history;
         this.random = history.random;
         this.oracle = history.oracle;
         this.clusters = history.clusters;
@@ -88,6 +90,7 @@ final class SimulatedRaft {
         config = disk.config();
         List<Integer> matched = new ArrayList<>();
         for (SimulatedServer peer : peers(server, config, ups)) {
+            history.restore.ifPresent(restore -> restore.oracle.leads(server, peer));
             peer.leader = false;
             peer.disk.term = disk.term;
             peer.leaderAddress = server.address;
@@ -154,6 +157,7 @@ final class SimulatedRaft {
             votes += disk.isAtLeastAsGoodAs(peer.disk) ? 1 : 0;
         }
         if (votes >= config.majority()) {
+            history.restore.ifPresent(restore -> restore.oracle.elects(server));
             server.leader = true;
             server.leaderAddress = server.address;
             disk.append(new Entry(disk.term, SimulatedConfig.NONE));

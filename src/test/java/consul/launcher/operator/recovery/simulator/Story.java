@@ -20,6 +20,10 @@ final class Story {
         happenings.computeIfAbsent(second, _ -> new ArrayList<>()).add(what);
     }
 
+    boolean isOver() {
+        return happenings.isEmpty();
+    }
+
     /// Lets all happen that is due.
     void happen(long second) {
         while (!happenings.isEmpty() && happenings.firstKey() <= second) {

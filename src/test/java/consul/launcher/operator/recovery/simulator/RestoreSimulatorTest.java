@@ -1,0 +1,95 @@
+package consul.launcher.operator.recovery.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import consul.launcher.operator.recovery.simulator.Oracle.Event;
+import consul.launcher.operator.recovery.simulator.Oracle.Kind;
+import consul.launcher.operator.recovery.simulator.Oracle.Violation;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("slow")
+class RestoreSimulatorTest {
+
+    /// As many as a build has the time for. `-Dsimulator.histories=10000` finds more.
+    private static final int HISTORIES = Integer.getInteger("simulator.histories", 200);
+
+    /// Of a hundred histories at least so many have the event. That is about half of how many do.
+    private static final Map<Event, Integer> LEAST = Map.of(
+            Event.RESTORE, 45,
+            Event.SECOND_RESTORE, 8,
+            Event.COMPETING_PLANS, 10,
+            Event.SNAPSHOT_TAKEN_OUT, 4,
+            Event.DEATH_BY_SNAPSHOT, 3,
+            Event.KILL_WITH_CONSUL_STOPPED, 10,
+            Event.BLOCKED_RESTORE, 3);
+
+    @Test
+    void endsEachTotalLossWithOneRestoredStateOrWithAStepThatIsNeeded() {
+        List<Oracle> oracles = LongStream.range(0, HISTORIES)
+                .parallel()
+                .mapToObj(seed -> play(seed, RestoreWeakness.NONE))
+                .toList();
+        Map<Event, Long> counts = new EnumMap<>(Event.class);
+        for (Event event : Event.values()) {
+            counts.put(
+                    event, oracles.stream().filter(it -> it.countOf(event) > 0).count());
+        }
+        System.out.println("of " + HISTORIES + " total losses: " + counts);
+
+        assertEquals(
+                List.of(),
+                oracles.stream().flatMap(it -> it.violation().stream()).toList());
+        assertEquals(List.of(), oracles.stream().flatMap(it -> it.gaps.stream()).toList());
+        LEAST.forEach((event, least) ->
+                assertTrue(counts.getOrDefault(event, 0L) * 100 / HISTORIES >= least, event + " in " + counts));
+    }
+
+    /// A gate counts only after it was seen to fail. The same history must be sound with the guard.
+    @ParameterizedTest
+    @CsvSource({
+        "OVERLOOKS_DISSENT, TWO_STATES",
+        "NOT_HELD_BACK, VOTER_WITHOUT_SNAPSHOT",
+        "ONE_CHECKSUM, TWO_STATES",
+        "FAILURE_IS_EMPTY, SNAPSHOTS_IGNORED",
+        "NO_ROLLBACK, NEEDLESS_WAIT"
+    })
+    void findsAViolationWhereAGuardIsMissing(RestoreWeakness weakness, Kind shownBy) {
+        Optional<Violation> found = LongStream.range(0, 1000)
+                .mapToObj(seed -> play(seed, weakness).violation())
+                .flatMap(Optional::stream)
+                .filter(violation -> violation.kind() == shownBy)
+                .findFirst();
+
+        assertTrue(found.isPresent(), weakness.name());
+        assertEquals(
+                Optional.empty(), play(found.get().seed(), RestoreWeakness.NONE).violation());
+    }
+
+    @Test
+    void tellsTheSameHistoryFromTheSameSeed() {
+        for (long seed = 0; seed < 10; seed++) {
+            Oracle one = play(seed, RestoreWeakness.NONE);
+            Oracle other = play(seed, RestoreWeakness.NONE);
+            for (Event event : Event.values()) {
+                assertEquals(one.countOf(event), other.countOf(event), event + " of seed " + seed);
+            }
+        }
+    }
+
+    /// On a virtual thread, to which the [Interleaving] hands over much faster.
+    static Oracle play(long seed, RestoreWeakness weakness) {
+        return CompletableFuture.supplyAsync(
+                        () -> SimulatedHistory.ofTotalLoss(seed, weakness).run(), Thread::startVirtualThread)
+                .join();
+    }
+}
