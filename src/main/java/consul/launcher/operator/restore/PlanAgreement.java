@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 ///
 /// @param own as it was in the store before `notes` were read
 /// @param notes of all servers, this one included
-/// @param isDead whether EC2 had proven a server's instance dead before `notes` were read
+/// @param isDead whether EC2 had proven a server's instance dead, or had forgotten it, before `notes` were read
 record PlanAgreement(RestoreNote own, List<RestoreNote> notes, Predicate<Server> isDead) {
 
     private static final Comparator<RestoreNote> ACCEPTED_THEN_EARLIEST = Comparator.comparing(

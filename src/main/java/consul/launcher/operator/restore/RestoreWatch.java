@@ -3,9 +3,12 @@ package consul.launcher.operator.restore;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
+import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.bootstrap.BootstrapFindings;
 import consul.launcher.operator.bootstrap.Restorer;
+import consul.launcher.operator.cluster.Ec2Answers;
+import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.restore.PlanAgreement.Idle;
 import consul.launcher.operator.restore.PlanAgreement.Move;
 import consul.launcher.operator.restore.PlanAgreement.WaitFor;
@@ -42,6 +45,9 @@ public final class RestoreWatch implements Restorer {
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
 
+    /// EC2 may not know an instance just after its launch, and forgets a terminated one after about an hour.
+    private static final Duration SURELY_LISTED = Duration.ofMinutes(30);
+
     private static final String STORE = "snapshot store";
 
     private final RestoreContext context;
@@ -51,6 +57,8 @@ public final class RestoreWatch implements Restorer {
 
     private @Nullable StoreContent store;
     private String storeFailure = "";
+    private Set<String> wantedInstances = Set.of();
+    private Set<String> askedInstances = Set.of();
     private @Nullable BootstrapFindings findings;
     private Instant foundAt = Instant.MIN;
     private @Nullable Self self;
@@ -81,12 +89,14 @@ public final class RestoreWatch implements Restorer {
         if (follower != null) {
             follower.namedServers().forEach(server -> instances.add(server.instance()));
         }
-        return instances;
+        wantedInstances = Set.copyOf(instances);
+        return wantedInstances;
     }
 
     @Override
     public Verdict consider(BootstrapFindings latest, Step step) {
         findings = latest;
+        askedInstances = wantedInstances;
         foundAt = now();
         if (store == null && !latest.hasCluster() && latest.permit().isEmpty()) {
             context.log().warnOnce(STORE, STORE, "no leader is elected until the store can be read: " + storeFailure);
@@ -206,14 +216,31 @@ public final class RestoreWatch implements Restorer {
     private Move follow(PlanFollower following, BootstrapFindings latest, boolean mayWrite) throws IOException {
         List<RestoreNote> before = following.seen();
         try {
-            return following.advance(
-                    server -> latest.facts().ledger().proof(server.instance()).isPresent(), mayWrite);
+            return following.advance(server -> isDead(server, latest.facts()), mayWrite);
         } finally {
             if (!following.seen().equals(before)) {
                 lastChange = now();
             }
             isPromoted = context.seed().state() == State.PROMOTED;
         }
+    }
+
+    private boolean isDead(Server server, RecoveryFacts facts) {
+        return facts.ledger().proof(server.instance()).isPresent() || isForgotten(server, facts);
+    }
+
+    /// Whether EC2 no longer knows the server's instance. Its note would otherwise block every later restore.
+    private boolean isForgotten(Server server, RecoveryFacts facts) {
+        String instance = server.instance();
+        boolean wasAsked = InstanceId.isOne(instance) && askedInstances.contains(instance);
+        boolean isOld = server.emptySince()
+                .filter(since -> since.plus(SURELY_LISTED).isBefore(facts.ec2().at()))
+                .isPresent();
+        return wasAsked
+                && isOld
+                && Ec2Answers.trusted(facts.ec2().byId(), facts.instanceId())
+                        .filter(listed -> listed.state(instance).isEmpty())
+                        .isPresent();
     }
 
     private Optional<Decision.Blocked<?>> propose(PlanFollower following, BootstrapFindings latest) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,40 @@ class RestoreSimulatorTest {
         assertTrue(found.isPresent(), weakness.name());
         assertEquals(
                 Optional.empty(), play(found.get().seed(), RestoreWeakness.NONE).violation());
+    }
+
+    @Test
+    void restoresBesideTheNotesOfServersThatEc2HasForgotten() {
+        SimulatedHistory history = calmLoss();
+        Faults faults = history.story.faults;
+        history.restore.orElseThrow().ambushes.put(20, _ -> {
+            history.cloud.servers.forEach(faults::terminate);
+            history.after(62, history::sleep);
+            // At addresses of their own, so that they replace no note.
+            history.after(64, () -> launchThree(history).forEach(it -> it.address = history.cloud.unusedAddress()));
+        });
+
+        assertRestoresByItself(history.run());
+    }
+
+    private static SimulatedHistory calmLoss() {
+        SimulatedHistory history = SimulatedHistory.calm(0, 3, Weakness.NONE);
+        var _ = history.addStore(RestoreWeakness.NONE);
+        history.after(30, () -> history.cloud.servers.forEach(history.story.faults::terminate));
+        history.after(40, () -> launchThree(history));
+        return history;
+    }
+
+    private static List<SimulatedServer> launchThree(SimulatedHistory history) {
+        return Stream.generate(() -> history.launch(history.cloud.newDisk(), 0))
+                .limit(3)
+                .toList();
+    }
+
+    private static void assertRestoresByItself(Oracle oracle) {
+        assertEquals(Optional.empty(), oracle.violation());
+        assertEquals(1, oracle.countOf(Event.RESTORE));
+        assertEquals(0, oracle.countOf(Event.STEP_OF_PERSON));
     }
 
     @Test

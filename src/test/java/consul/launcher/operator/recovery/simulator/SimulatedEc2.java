@@ -89,6 +89,10 @@ final class SimulatedEc2 {
         if (!freeAddresses.isEmpty() && random.nextInt(10) < 7) {
             return freeAddresses.remove(random.nextInt(freeAddresses.size()));
         }
+        return unusedAddress();
+    }
+
+    String unusedAddress() {
         addresses++;
         return "10.0.0." + (99 + addresses) + ":8300";
     }
