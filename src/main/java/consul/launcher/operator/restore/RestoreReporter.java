@@ -61,8 +61,14 @@ final class RestoreReporter {
             return false;
         }
         report.write(new Wait(Cause.BLOCKED_RESTORE, blocked.line("restore")));
-        step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("restore"));
+        step.warn(kindOf(blocked), blocked.line("restore"));
         return true;
+    }
+
+    /// A store that fails only some requests is one problem, whichever step it hits.
+    private static String kindOf(Decision.Blocked<?> blocked) {
+        var reason = blocked.reason().equals(RestoreObstacle.UNREADABLE) ? RestoreObstacle.FAILED : blocked.reason();
+        return reason.what() + blocked.subjects();
     }
 
     void restored(SnapshotName name, Server self) throws IOException {

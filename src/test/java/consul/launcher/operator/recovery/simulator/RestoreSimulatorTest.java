@@ -78,7 +78,7 @@ class RestoreSimulatorTest {
 
     @Test
     void restoresBesideTheNotesOfServersThatEc2HasForgotten() {
-        SimulatedHistory history = calmLoss();
+        SimulatedHistory history = calmLoss(0);
         Faults faults = history.story.faults;
         history.restore.orElseThrow().ambushes.put(20, _ -> {
             history.cloud.servers.forEach(faults::terminate);
@@ -90,8 +90,18 @@ class RestoreSimulatorTest {
         assertRestoresByItself(history.run());
     }
 
-    private static SimulatedHistory calmLoss() {
-        SimulatedHistory history = SimulatedHistory.calm(0, 3, Weakness.NONE);
+    @Test
+    void repeatsNoWarningWhileTheStoreFailsEveryOtherRequest() {
+        for (long seed = 0; seed < 6; seed++) {
+            SimulatedHistory history = calmLoss(seed);
+            history.after(50, () -> history.restore.orElseThrow().failsUntil = 450);
+
+            assertRestoresByItself(history.run());
+        }
+    }
+
+    private static SimulatedHistory calmLoss(long seed) {
+        SimulatedHistory history = SimulatedHistory.calm(seed, 3, Weakness.NONE);
         var _ = history.addStore(RestoreWeakness.NONE);
         history.after(30, () -> history.cloud.servers.forEach(history.story.faults::terminate));
         history.after(40, () -> launchThree(history));
