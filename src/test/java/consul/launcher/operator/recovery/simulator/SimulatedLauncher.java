@@ -325,6 +325,9 @@ final class SimulatedLauncher {
         /// Whether another thread is stopping Consul. A poll would wait for its lock on the `ConsulPause`.
         private boolean holdsPauseLock;
 
+        /// A step that takes time logs what it has found under these conditions, even if they have changed since.
+        private List<Object> seenBeforeStep = List.of();
+
         private boolean lacksRaftData() {
             return server.disk.isBlank() || server.disk.files.containsKey(DEFERRAL);
         }
@@ -336,7 +339,11 @@ final class SimulatedLauncher {
 
         private void poll() {
             var status = AgentObservation.of(agents.leader());
-            lines.beginPoll(List.of(status.knownLeader(), server.gossip.alive(history.now), server.deniesAcl));
+            List<Object> seen = List.of(status.knownLeader(), server.gossip.alive(history.now), server.deniesAcl);
+            if (!launcher.isInStep()) {
+                seenBeforeStep = seen;
+            }
+            lines.beginPoll(List.of(seenBeforeStep, seen));
             launcher.poll(status);
         }
 
