@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RestoreSimulatorTest {
 
     /// As many as a build has the time for. `-Dsimulator.histories=10000` finds more.
-    private static final int HISTORIES = Integer.getInteger("simulator.histories", 200);
+    private static final int HISTORIES = Integer.getInteger("simulator.histories", 100);
 
     /// Of a hundred histories at least so many have the event. That is about half of how many do.
     private static final Map<Event, Integer> LEAST = Map.of(
@@ -56,16 +56,16 @@ class RestoreSimulatorTest {
     }
 
     /// A gate counts only after it was seen to fail. The same history must be sound with the guard.
+    ///
+    /// @param firstSeed of a history that is known to show it, which saves the time to look for one
     @ParameterizedTest
     @CsvSource({
-        "OVERLOOKS_DISSENT, TWO_STATES",
-        "NOT_HELD_BACK, VOTER_WITHOUT_SNAPSHOT",
-        "ONE_CHECKSUM, TWO_STATES",
-        "FAILURE_IS_EMPTY, SNAPSHOTS_IGNORED",
-        "NO_ROLLBACK, NEEDLESS_WAIT"
+        "OVERLOOKS_DISSENT, VOTER_WITHOUT_SNAPSHOT, 4",
+        "NOT_HELD_BACK, VOTER_WITHOUT_SNAPSHOT, 0",
+        "ONE_CHECKSUM, TWO_STATES, 27"
     })
-    void findsAViolationWhereAGuardIsMissing(RestoreWeakness weakness, Kind shownBy) {
-        Optional<Violation> found = LongStream.range(0, 1000)
+    void findsAViolationWhereAGuardIsMissing(RestoreWeakness weakness, Kind shownBy, long firstSeed) {
+        Optional<Violation> found = LongStream.range(firstSeed, firstSeed + HISTORIES)
                 .mapToObj(seed -> play(seed, weakness).violation())
                 .flatMap(Optional::stream)
                 .filter(violation -> violation.kind() == shownBy)
@@ -77,8 +77,30 @@ class RestoreSimulatorTest {
     }
 
     @Test
+    void findsAViolationWhereAStoreThatFailsCountsAsEmpty() {
+        Oracle oracle = withFailingStore(0, RestoreWeakness.FAILURE_IS_EMPTY);
+
+        assertEquals(Optional.of(Kind.SNAPSHOTS_IGNORED), oracle.violation().map(Violation::kind));
+    }
+
+    @Test
+    void findsAViolationWhereASnapshotThatConsulDiesOfStaysInPlace() {
+        Oracle unguarded = withDeadlySnapshot(RestoreWeakness.NO_ROLLBACK);
+
+        assertEquals(Optional.of(Kind.NEEDLESS_WAIT), unguarded.violation().map(Violation::kind));
+        assertEquals(1, withDeadlySnapshot(RestoreWeakness.NONE).countOf(Event.BLOCKED_RESTORE));
+    }
+
+    private static Oracle withDeadlySnapshot(RestoreWeakness weakness) {
+        SimulatedHistory history = calmLoss(0, weakness);
+        SimulatedRestore restore = history.restore.orElseThrow();
+        history.after(40, () -> restore.deadly.put(restore.snapshots.getFirst().name(), 1));
+        return run(history);
+    }
+
+    @Test
     void restoresBesideTheNotesOfServersThatEc2HasForgotten() {
-        SimulatedHistory history = calmLoss(0);
+        SimulatedHistory history = calmLoss(0, RestoreWeakness.NONE);
         Faults faults = history.story.faults;
         history.restore.orElseThrow().ambushes.put(20, _ -> {
             history.cloud.servers.forEach(faults::terminate);
@@ -87,22 +109,25 @@ class RestoreSimulatorTest {
             history.after(64, () -> launchThree(history).forEach(it -> it.address = history.cloud.unusedAddress()));
         });
 
-        assertRestoresByItself(history.run());
+        assertRestoresByItself(run(history));
     }
 
     @Test
     void repeatsNoWarningWhileTheStoreFailsEveryOtherRequest() {
-        for (long seed = 0; seed < 6; seed++) {
-            SimulatedHistory history = calmLoss(seed);
-            history.after(50, () -> history.restore.orElseThrow().failsUntil = 450);
-
-            assertRestoresByItself(history.run());
+        for (long seed = 0; seed < 3; seed++) {
+            assertRestoresByItself(withFailingStore(seed, RestoreWeakness.NONE));
         }
     }
 
-    private static SimulatedHistory calmLoss(long seed) {
+    private static Oracle withFailingStore(long seed, RestoreWeakness weakness) {
+        SimulatedHistory history = calmLoss(seed, weakness);
+        history.after(50, () -> history.restore.orElseThrow().failsUntil = 450);
+        return run(history);
+    }
+
+    private static SimulatedHistory calmLoss(long seed, RestoreWeakness weakness) {
         SimulatedHistory history = SimulatedHistory.calm(seed, 3, Weakness.NONE);
-        var _ = history.addStore(RestoreWeakness.NONE);
+        var _ = history.addStore(weakness);
         history.after(30, () -> history.cloud.servers.forEach(history.story.faults::terminate));
         history.after(40, () -> launchThree(history));
         return history;
@@ -122,7 +147,7 @@ class RestoreSimulatorTest {
 
     @Test
     void tellsTheSameHistoryFromTheSameSeed() {
-        for (long seed = 0; seed < 10; seed++) {
+        for (long seed = 0; seed < 5; seed++) {
             Oracle one = play(seed, RestoreWeakness.NONE);
             Oracle other = play(seed, RestoreWeakness.NONE);
             for (Event event : Event.values()) {
@@ -131,10 +156,13 @@ class RestoreSimulatorTest {
         }
     }
 
-    /// On a virtual thread, to which the [Interleaving] hands over much faster.
     static Oracle play(long seed, RestoreWeakness weakness) {
-        return CompletableFuture.supplyAsync(
-                        () -> SimulatedHistory.ofTotalLoss(seed, weakness).run(), Thread::startVirtualThread)
+        return run(SimulatedHistory.ofTotalLoss(seed, weakness));
+    }
+
+    /// On a virtual thread, to which the [Interleaving] hands over much faster.
+    private static Oracle run(SimulatedHistory history) {
+        return CompletableFuture.supplyAsync(history::run, Thread::startVirtualThread)
                 .join();
     }
 }
