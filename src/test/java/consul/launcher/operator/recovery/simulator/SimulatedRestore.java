@@ -137,6 +137,10 @@ final class SimulatedRestore {
     /// A leader records its servers when they change, and takes a snapshot at each interval.
     void tick() {
         oracle.tick();
+        if (history.isHealed()) {
+            // An instance may still have been stopping when the faults ended.
+            history.cloud.servers.forEach(history.story.faults::start);
+        }
         for (SimulatedServer leader : history.leaders()) {
             try {
                 recordServers(leader);
