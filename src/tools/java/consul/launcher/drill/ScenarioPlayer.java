@@ -9,6 +9,7 @@ import consul.launcher.drill.fault.FaultStep;
 import consul.launcher.drill.fault.ProcessFault;
 import consul.launcher.drill.fault.RecoveryFaults;
 import consul.launcher.drill.fault.RestoreFaults;
+import consul.launcher.drill.fault.RestoreRaces;
 import consul.launcher.drill.history.HistoryDrill;
 import consul.launcher.drill.scenario.AlarmDrill;
 import consul.launcher.drill.scenario.ClientDrill;
@@ -101,9 +102,9 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
             case RECOVERY_BLOCKED ->
                 new RecoveryFaults(stage).play(ProcessFault.THREAD_BLOCKED, List.of(FaultStep.BEFORE_START));
             case RECOVERY_LAUNCHER -> new RecoveryFaults(stage).play(ProcessFault.LAUNCHER_KILLED, all);
-            case RESTORE_KILL -> new RestoreFaults(stage, scenario.servers()).play(ProcessFault.OPERATOR_KILLED);
-            case RESTORE_HANG -> new RestoreFaults(stage, scenario.servers()).play(ProcessFault.OPERATOR_FROZEN);
-            case RESTORE_LAUNCHER -> new RestoreFaults(stage, scenario.servers()).play(ProcessFault.LAUNCHER_KILLED);
+            case RESTORE_KILL -> new RestoreFaults(stage).killProcesses();
+            case RESTORE_LOST -> new RestoreFaults(stage).loseServer();
+            case RESTORE_TOGETHER -> new RestoreRaces(stage).play();
             case BACKOFF -> new BackoffDrill(stage).play();
             default -> throw new IllegalStateException(scenario.label());
         }

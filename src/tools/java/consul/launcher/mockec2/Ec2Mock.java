@@ -170,8 +170,8 @@ public final class Ec2Mock implements AutoCloseable {
 
     /// Changes what the mock plays.
     ///
-    /// @param name `launch`, `terminate`, `stop`, `start` or `notice` for an instance, `task`, `group` for an
-    ///     autoscaling group, `fault`, or `clear` for an end of all faults
+    /// @param name `launch`, `terminate`, `stop`, `start`, `notice` or `forget` for an instance, `task`, `group`
+    ///     for an autoscaling group, `fault`, or `clear` for an end of all faults
     /// @param attributes `id=i-1,address=127.0.0.11` for example
     /// @throws IllegalArgumentException when it can't be obeyed
     public void command(String name, String attributes) {
@@ -223,6 +223,8 @@ public final class Ec2Mock implements AutoCloseable {
             case "terminate" -> instance.terminate(Long.parseLong(given.take("after", "0")));
             case "stop" -> instance.moveTo(State.STOPPED);
             case "start" -> instance.moveTo(State.RUNNING);
+            // As EC2 does about an hour after the termination.
+            case "forget" -> instances.remove(id);
             case "notice" -> {
                 String kind = given.require("kind");
                 if (kind.equals("autoscaling")) {

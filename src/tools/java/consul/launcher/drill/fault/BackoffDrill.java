@@ -24,17 +24,17 @@ public record BackoffDrill(Stage stage) {
         Breakpoints breakpoints = Breakpoints.install(stage);
         stage.endWrites();
         LocalAgent stopped = bootstrap();
-        breakpoints.arm(FaultStep.SURVEY);
+        breakpoints.arm(stopped, FaultStep.SURVEY);
         LocalAgent server = stage.instances().restart(stopped);
         stage.until("the server to be ready", server::isReady);
         List<ProcessHandle> consul = server.processes("consul");
 
         List<Duration> pauses = new ArrayList<>();
         for (int least : LEAST_PAUSE_SECONDS) {
-            Held held = breakpoints.await(FaultStep.SURVEY);
+            Held held = breakpoints.await(server, FaultStep.SURVEY);
             boolean isLast = pauses.size() + 1 == LEAST_PAUSE_SECONDS.size();
             if (!isLast) {
-                breakpoints.arm(FaultStep.SURVEY);
+                breakpoints.arm(server, FaultStep.SURVEY);
             }
             Duration pause = killAndAwaitNext(held);
             stage.report().note("the next operator is started " + pause.toSeconds() + " s after the kill");

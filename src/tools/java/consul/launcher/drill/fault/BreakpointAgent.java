@@ -26,14 +26,23 @@ import java.util.concurrent.locks.LockSupport;
 /// hooks. [Breakpoints] controls it by files. Its jar has this one class file, so it can have no nested classes.
 public final class BreakpointAgent implements ClassFileTransformer {
 
-    /// The system property that names the directory of the control files.
+    /// The system property that names the directory of the control files. It has a directory for each server, with the
+    /// name of that server's [#SERVER].
     static final String DIRECTORY = "drill.breakpoints";
+
+    /// A variable that differs between the servers.
+    static final String SERVER = "CONSUL_HTTP_ADDR";
 
     /// The file with the [FaultStep#methods] of the step to block at, one a line.
     static final String ARMED = "armed";
 
     /// The blocked operator renames that file to this, followed by its process id.
     static final String HELD_BY = "held-by-";
+
+    /// The operator goes on when there is a file with this name, followed by its process id.
+    static final String RELEASED = "released-";
+
+    private static final long POLL_NANOS = 20_000_000;
 
     private static final ThreadLocal<Set<String>> ENTERED = ThreadLocal.withInitial(HashSet::new);
 
@@ -52,23 +61,23 @@ public final class BreakpointAgent implements ClassFileTransformer {
         }
     }
 
-    /// Is called first by each of those methods. Never returns if the armed step is reached.
+    /// Is called first by each of those methods. If the armed step is reached, it returns only after a release.
     public static void enter(String method) throws IOException {
         ENTERED.get().add(method);
-        Path armed = Path.of(System.getProperty(DIRECTORY), ARMED);
+        Path armed = Path.of(System.getProperty(DIRECTORY), System.getenv(SERVER), ARMED);
+        long pid = ProcessHandle.current().pid();
         try {
             List<String> step = Files.readAllLines(armed);
             if (!step.getLast().equals(method) || !ENTERED.get().containsAll(step)) {
                 return;
             }
-            Path held = armed.resolveSibling(HELD_BY + ProcessHandle.current().pid());
-            Files.move(armed, held, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(armed, armed.resolveSibling(HELD_BY + pid), StandardCopyOption.ATOMIC_MOVE);
         } catch (NoSuchFileException e) {
-            // No step is armed, or another operator has reached it first.
+            // No step is armed.
             return;
         }
-        while (true) {
-            LockSupport.park();
+        while (!Files.deleteIfExists(armed.resolveSibling(RELEASED + pid))) {
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

@@ -27,7 +27,7 @@ import java.util.jar.Manifest;
 /// Holds the operators of a stage at a [FaultStep], by the [BreakpointAgent].
 record Breakpoints(Stage stage, Path directory) {
 
-    /// An operator with a thread that is blocked for good, and the server that it works for.
+    /// An operator with a thread that is blocked, and the server that it works for.
     record Held(LocalAgent server, ProcessHandle operator) {}
 
     /// Gives the Java agent to all servers that are started from now on.
@@ -52,31 +52,45 @@ record Breakpoints(Stage stage, Path directory) {
         return new Breakpoints(stage, directory);
     }
 
-    /// Has the next operator that reaches this step held there.
-    void arm(FaultStep step) {
-        Path partial = io(() -> Files.write(directory.resolve("partial"), step.methods()));
-        io(() -> Files.move(partial, directory.resolve(BreakpointAgent.ARMED), StandardCopyOption.ATOMIC_MOVE));
+    /// Has the next operator on this server's instance that reaches this step held there.
+    void arm(LocalAgent server, FaultStep step) {
+        Path control = directoryOf(server);
+        Path partial = io(() -> Files.write(control.resolve("partial"), step.methods()));
+        io(() -> Files.move(partial, control.resolve(BreakpointAgent.ARMED), StandardCopyOption.ATOMIC_MOVE));
     }
 
-    /// Waits until an operator has reached the step that was armed.
-    Held await(FaultStep step) {
-        Path file = LocalCluster.value(() -> "an operator at '" + step.label() + "' " + step.methods(), this::heldFile);
+    /// Waits until an operator on this server's instance has reached the step that was armed.
+    Held await(LocalAgent server, FaultStep step) {
+        Path file = LocalCluster.value(
+                () -> "the operator of " + server + " at '" + step.label() + "' " + step.methods(),
+                () -> heldFile(server));
         io(() -> Files.deleteIfExists(file));
         long pid = Long.parseLong(file.getFileName().toString().substring(BreakpointAgent.HELD_BY.length()));
-        for (LocalAgent server : stage.servers()) {
-            for (ProcessHandle process : server.processes("java")) {
-                if (process.pid() == pid) {
-                    return new Held(server, process);
-                }
-            }
-        }
-        throw new AssertionError("the operator at '" + step.label() + "' has ended before the fault");
+        LocalAgent running = stage.cluster().agent(server.spec().id());
+        return running.processes("java").stream()
+                .filter(process -> process.pid() == pid)
+                .map(operator -> new Held(running, operator))
+                .findFirst()
+                .orElseThrow(
+                        () -> new AssertionError("the operator at '" + step.label() + "' has ended before the fault"));
     }
 
-    private Optional<Path> heldFile() {
-        return list(directory).stream()
+    /// Lets an operator go on.
+    void release(Held held) {
+        Stage.require(held.operator().isAlive(), "the operator of " + held.server() + " was held until now");
+        String name = BreakpointAgent.RELEASED + held.operator().pid();
+        io(() -> Files.createFile(directoryOf(held.server()).resolve(name)));
+    }
+
+    private Optional<Path> heldFile(LocalAgent server) {
+        return list(directoryOf(server)).stream()
                 .filter(file -> file.getFileName().toString().startsWith(BreakpointAgent.HELD_BY))
                 .findFirst();
+    }
+
+    private Path directoryOf(LocalAgent server) {
+        String name = Objects.requireNonNull(server.environment().get(BreakpointAgent.SERVER));
+        return io(() -> Files.createDirectories(directory.resolve(name)));
     }
 
     private static boolean hasMethod(Path product, String method) throws IOException {

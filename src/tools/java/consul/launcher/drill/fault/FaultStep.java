@@ -8,44 +8,39 @@ import java.util.Locale;
 /// where the drills name methods of the product.
 public enum FaultStep {
     // With a leader.
-    SURVEY(State.OLD, "RecoveryEvidence.askLocalAgent"),
+    SURVEY("RecoveryEvidence.askLocalAgent"),
 
     // A recovery.
-    FIRST_COPY(State.OLD, "RaftBackup.prepare > RecoveryEvidence.pollLeader"),
-    BEFORE_STOP(State.OLD, "RemoteConsul.stop"),
-    SECOND_CHECK(State.OLD, "RecoveryEvidence.gatherWithConsulStopped"),
-    LAST_COPY(State.OLD, "RaftBackup.finish > DataFiles.rename"),
-    BEFORE_PEERS_JSON(State.OLD, "DataFiles.link"),
-    BEFORE_JOURNAL(State.OLD, "DataFiles.link > DataFiles.write"),
-    BEFORE_START(State.OLD, "RemoteConsul.startWithPlan"),
-    VERIFICATION(State.NEW, "RecoveryPlanVerifier.poll"),
-    RESUMED_VERIFICATION(State.NEW, "RecoveryPlanVerifier.verifyInterruptedPlan"),
+    FIRST_COPY("RaftBackup.prepare > RecoveryEvidence.pollLeader"),
+    BEFORE_STOP("RemoteConsul.stop"),
+    SECOND_CHECK("RecoveryEvidence.gatherWithConsulStopped"),
+    LAST_COPY("RaftBackup.finish > DataFiles.rename"),
+    BEFORE_PEERS_JSON("DataFiles.link"),
+    BEFORE_JOURNAL("DataFiles.link > DataFiles.write"),
+    BEFORE_START("RemoteConsul.startWithPlan"),
+    VERIFICATION("RecoveryPlanVerifier.poll"),
+    RESUMED_VERIFICATION("RecoveryPlanVerifier.verifyInterruptedPlan"),
 
-    // A restore.
-    BEGINNING(State.OLD, "ConsulNewCluster.newClusterId"),
-    CLAIM(State.OLD, "LostClusterRestore.claim"),
-    LOCK(State.OLD, "ConsulNewCluster.lock"),
-    DOWNLOAD(State.OLD, "LostClusterRestore.download"),
-    BEFORE_RESTORE(State.OLD, "ConsulNewCluster.restore"),
-    SETTLE(State.NEW, "ConsulNewCluster.restore > ConsulNewCluster.assignId"),
-    UNLOCK(State.NEW, "ConsulNewCluster.restore > ConsulNewCluster.unlock");
+    // A restore. RestoreSigns has the server's state at each step.
+    WAITING("RestoreNotes.write > PlanAgreement.decide"),
+    PROPOSED("PlanFollower.propose > PlanAgreement.decide"),
+    STAGING("RestoredSnapshot.stage > RestoredSnapshot.writeMeta"),
+    PLACING("RestoredSnapshot.place"),
+    TRIAL("RestoredSnapshot.place > DiskRaftSeed.state"),
+    LOADED("PlanAgreement.awaitOthers"),
+    PROMOTING("RestoredSnapshot.promote"),
+    PROMOTED("RestoredSnapshot.promote > DiskRaftSeed.state"),
+    ELECTED("RestoreNotes.deleteAll"),
 
-    /// What Consul must have after a fault: the state from before the recovery or restore, or its result.
-    enum State {
-        OLD,
-        NEW
-    }
+    // Between the steps of a restore, where a server is held so that it doesn't get ahead of another.
+    BEFORE_PROPOSAL("PlanFollower.propose"),
+    END_OF_TRIAL("PlanFollower.load > RestoreJournal.endTrial"),
+    BEFORE_PROMOTION("IndexHistory.noteRestore");
 
-    private final State state;
     private final String methods;
 
-    FaultStep(State state, String methods) {
-        this.state = state;
+    FaultStep(String methods) {
         this.methods = methods;
-    }
-
-    State state() {
-        return state;
     }
 
     /// The step is the entry of the last of these, by a thread that has entered the others before.

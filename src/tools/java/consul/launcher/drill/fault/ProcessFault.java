@@ -3,11 +3,12 @@ package consul.launcher.drill.fault;
 import consul.launcher.drill.fault.Breakpoints.Held;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.Eventually;
+import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.Running;
 import java.util.List;
 import java.util.Locale;
 
-/// What happens to an operator that is held at a step, or to its launcher.
+/// What happens to an operator that is held at a step, or to its server.
 public enum ProcessFault {
     OPERATOR_KILLED,
     /// By SIGSTOP, which also ends its heartbeat.
@@ -15,7 +16,11 @@ public enum ProcessFault {
     /// Its heartbeat goes on.
     THREAD_BLOCKED,
     /// The server is then started again, as its container would be.
-    LAUNCHER_KILLED;
+    LAUNCHER_KILLED,
+    /// That ends the launcher, so the server is started again too.
+    CONSUL_KILLED,
+    /// Its instance is terminated, and another is launched.
+    SERVER_LOST;
 
     /// Returns when that operator is gone.
     void strike(Stage stage, Held held) {
@@ -25,6 +30,8 @@ public enum ProcessFault {
             case OPERATOR_FROZEN -> Running.send("STOP", Long.toString(operator.pid()));
             case THREAD_BLOCKED -> {}
             case LAUNCHER_KILLED -> killLauncher(stage, held);
+            case CONSUL_KILLED -> killConsul(stage, held.server());
+            case SERVER_LOST -> replace(stage, held.server());
         }
         stage.until("the end of the operator", () -> Running.isGone(operator));
     }
@@ -41,5 +48,19 @@ public enum ProcessFault {
         Eventually.until("the end of the dead launcher's operator", () -> Running.isGone(held.operator()));
         Running.kill(rest);
         stage.instances().restart(held.server());
+    }
+
+    private static void killConsul(Stage stage, LocalAgent server) {
+        List<ProcessHandle> consul = server.processes("consul");
+        Stage.require(!consul.isEmpty(), "there is a Consul to kill");
+        Running.kill(consul);
+        Eventually.until(
+                "the launcher to end with its Consul", () -> !server.process().isAlive());
+        stage.instances().restart(server);
+    }
+
+    private static void replace(Stage stage, LocalAgent server) {
+        stage.faults().lose(server, "terminate");
+        stage.instances().launch();
     }
 }

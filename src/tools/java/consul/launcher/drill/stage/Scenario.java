@@ -96,9 +96,9 @@ public enum Scenario {
     RECOVERY_HANG_2("the operator is frozen at each later step of a recovery"),
     RECOVERY_BLOCKED("the operator sends heartbeats, but hangs with Consul stopped and peers.json written"),
     RECOVERY_LAUNCHER("the launcher is killed at each step of a recovery"),
-    RESTORE_KILL("the operator is killed at each step of a restore"),
-    RESTORE_HANG("the operator is frozen at each step of a restore"),
-    RESTORE_LAUNCHER("3 servers, and the leader's launcher is killed at each step of a restore"),
+    RESTORE_KILL("the operator, Consul and the launcher of one of 3 new servers are killed at each step of a restore"),
+    RESTORE_LOST("one of 3 new servers is terminated and replaced at each step of a restore"),
+    RESTORE_TOGETHER("3 new servers propose different plans at once, and a newer snapshot appears meanwhile"),
     BACKOFF("an operator that keeps failing is restarted after longer and longer pauses"),
     HISTORY("under ECS a seed mixes the faults: one cluster is left, clients answer right, and no loss is unstated"),
     FIRST_LEADER("measures the time to a new cluster's first leader; with --mixed, in turns with that revision"),
@@ -129,7 +129,7 @@ public enum Scenario {
         return EnumSet.range(MINORITY, ECS_RESTORED);
     }
 
-    /// Those of `--faults`, in which the operator or the launcher fails.
+    /// Those of `--faults`, in which a process or a server fails during a recovery or a restore.
     public static Set<Scenario> faults() {
         return EnumSet.range(RECOVERY_KILL, BACKOFF);
     }
@@ -156,7 +156,7 @@ public enum Scenario {
 
     public int servers() {
         return switch (this) {
-            case RESTORED_ONE, RESTORE_KILL, RESTORE_HANG, BACKOFF -> 1;
+            case RESTORED_ONE, BACKOFF -> 1;
             case RECOVERY_KILL, RECOVERY_HANG_1, RECOVERY_HANG_2, RECOVERY_BLOCKED, RECOVERY_LAUNCHER -> 2;
             default -> name().contains("FIVE") ? 5 : 3;
         };
