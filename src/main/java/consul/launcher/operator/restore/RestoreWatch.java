@@ -158,7 +158,8 @@ public final class RestoreWatch implements Restorer {
 
     @Override
     public boolean isMoving() {
-        return followsPlan() && now().isBefore(lastChange.plus(MOMENTUM));
+        // An operator that has just taken over can't move before it has findings.
+        return findings != null && followsPlan() && now().isBefore(lastChange.plus(MOMENTUM));
     }
 
     /// Returns whether the restore has reported how it stands.
