@@ -74,19 +74,39 @@ final class PlanFollower {
         return note.plan().map(RestorePlan::voters).orElse(List.of());
     }
 
-    /// Begins anew if the server has been restarted with another address or another Consul. Its old note then fails the
-    /// plan, which would wait for it in vain.
+    /// Begins anew if the server has been restarted with another address or another Consul.
     void continueAs(RestoreNote first) throws IOException {
         boolean hasMoved = !own.server().address().equals(first.server().address());
-        Optional<RestorePlan> plan = own.plan();
-        if (hasMoved && plan.isPresent()) {
+        if (hasMoved && own.plan().isPresent()) {
             if (!takeOut()) {
                 return;
             }
-            write(own.after(new Failure(plan.get(), "its address has changed")));
+            journal.write(context.place(), first.text());
+            journal.endTrial();
         }
-        if (hasMoved || (plan.isEmpty() && !own.version().equals(first.version()))) {
+        if (hasMoved || (own.plan().isEmpty() && !own.version().equals(first.version()))) {
             own = first;
+        }
+    }
+
+    /// Has this server's note from an earlier address fail the plan that would wait for it in vain. That plan may have
+    /// been made while the server was down.
+    private void failPlansOfFormerAddresses(Predicate<Server> isDead) throws IOException {
+        for (RestoreNote former : seen) {
+            Server server = former.server();
+            if (!server.raftId().equals(own.server().raftId()) || server.address().equals(own.server().address())) {
+                continue;
+            }
+            Optional<Failure> failure = seen.stream()
+                    .filter(note -> note.hasAccepted() && !isDead.test(note.server()))
+                    .flatMap(note -> note.plan().stream())
+                    .filter(plan -> plan.voters().contains(server))
+                    .findFirst()
+                    .or(former::plan)
+                    .map(plan -> new Failure(plan, "its address has changed"));
+            if (failure.isPresent() && !former.equals(former.after(failure.get()))) {
+                notes.write(former.after(failure.get()));
+            }
         }
     }
 
@@ -96,6 +116,7 @@ final class PlanFollower {
     Move advance(Predicate<Server> isDead, boolean mayWrite) throws IOException {
         while (true) {
             seen = notes.read(votersOf(own));
+            failPlansOfFormerAddresses(isDead);
             if (!seen.contains(own)) {
                 if (own.plan().isEmpty() && !mayWrite) {
                     return new Idle();

@@ -113,6 +113,22 @@ class RestoreSimulatorTest {
     }
 
     @Test
+    void givesUpAPlanWhoseVoterReturnsAtAnotherAddressWithoutKnowingOfIt() {
+        SimulatedHistory history = calmLoss(0, RestoreWeakness.NONE);
+        // Each server has written its first note, and one is about to propose.
+        history.restore.orElseThrow().ambushes.put(3, proposer -> {
+            SimulatedServer voter = history.cloud.servers.reversed().stream()
+                    .filter(server -> server != proposer.server)
+                    .findFirst()
+                    .orElseThrow();
+            history.story.faults.kill(voter, 60);
+            voter.address = history.cloud.unusedAddress();
+        });
+
+        assertRestoresByItself(run(history));
+    }
+
+    @Test
     void repeatsNoWarningWhileTheStoreFailsEveryOtherRequest() {
         for (long seed = 0; seed < 3; seed++) {
             assertRestoresByItself(withFailingStore(seed, RestoreWeakness.NONE));
