@@ -118,7 +118,8 @@ final class PlanFollower {
             seen = notes.read(votersOf(own));
             failPlansOfFormerAddresses(isDead);
             if (!seen.contains(own)) {
-                if (own.plan().isEmpty() && !mayWrite) {
+                boolean hasOutdatedNote = seen.stream().map(RestoreNote::server).anyMatch(own.server()::equals);
+                if (own.plan().isEmpty() && !mayWrite && !hasOutdatedNote) {
                     return new Idle();
                 }
                 write(own);

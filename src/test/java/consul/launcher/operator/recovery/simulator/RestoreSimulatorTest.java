@@ -3,6 +3,9 @@ package consul.launcher.operator.recovery.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.operator.recovery.simulator.Oracle.Event;
 import consul.launcher.operator.recovery.simulator.Oracle.Kind;
 import consul.launcher.operator.recovery.simulator.Oracle.Violation;
@@ -126,6 +129,40 @@ class RestoreSimulatorTest {
         });
 
         assertRestoresByItself(run(history));
+    }
+
+    @Test
+    void tellsTheOthersOfAFailureThatTheStoreDidNotTakeAtFirst() {
+        SimulatedHistory history = calmLoss(0, RestoreWeakness.NONE);
+        SimulatedRestore restore = history.restore.orElseThrow();
+        restore.isBehindCut = true;
+        atFirstMove(restore, server -> server.disk.restored == State.HELD_BACK, launcher -> {
+            history.after(0, () -> launcher.endConsul(1));
+            // Its journal has the failure, and the store is about to get it.
+            Predicate<SimulatedServer> hasFailed =
+                    server -> server == launcher.server && restore.planOf(server).isEmpty();
+            atFirstMove(restore, hasFailed, _ -> history.story.faults.cutOff(launcher.server));
+            // By then the others have loaded the snapshot.
+            history.after(100, () -> restore.deadly.put(restore.snapshots.getFirst().name(), 1));
+            history.after(100, history.story.faults::join);
+        });
+
+        Oracle oracle = run(history);
+
+        assertEquals(Optional.empty(), oracle.violation());
+        assertEquals(1, oracle.countOf(Event.BLOCKED_RESTORE));
+    }
+
+    private static void atFirstMove(
+            SimulatedRestore restore, Predicate<SimulatedServer> by, Consumer<SimulatedLauncher> fault) {
+        for (int move = 0; move < 100; move++) {
+            restore.ambushes.put(move, launcher -> {
+                if (by.test(launcher.server)) {
+                    restore.ambushes.clear();
+                    fault.accept(launcher);
+                }
+            });
+        }
     }
 
     @Test
