@@ -23,6 +23,7 @@ final class RestoreReporter {
     private final BootstrapReport report;
 
     private Optional<SnapshotName> announced = Optional.empty();
+    private Instant quietUntil = Instant.MIN;
 
     RestoreReporter(RestoreContext context) {
         this.context = context;
@@ -57,8 +58,14 @@ final class RestoreReporter {
         if (passesByItself && unchanged.compareTo(PATIENCE) < 0) {
             String line = "no restore yet: " + blocked.what();
             progress(line);
-            step.info(line);
+            if (!context.clock().instant().isBefore(quietUntil)) {
+                step.info(line);
+            }
             return false;
+        }
+        if (!passesByItself) {
+            // With a store that fails now and then, the two lines would otherwise alternate at each poll.
+            quietUntil = context.clock().instant().plus(PATIENCE);
         }
         report.write(new Wait(Cause.BLOCKED_RESTORE, blocked.line("restore")));
         step.warn(kindOf(blocked), blocked.line("restore"));

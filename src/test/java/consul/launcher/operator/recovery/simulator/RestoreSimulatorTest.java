@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class RestoreSimulatorTest {
@@ -170,6 +171,12 @@ class RestoreSimulatorTest {
         for (long seed = 0; seed < 3; seed++) {
             assertRestoresByItself(withFailingStore(seed, RestoreWeakness.NONE));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2579, 3291})
+    void alternatesNoLinesWhileTheStoreFailsAndTheOtherServersAreBehind(long seed) {
+        assertEquals(Optional.empty(), play(seed, RestoreWeakness.NONE).violation());
     }
 
     private static Oracle withFailingStore(long seed, RestoreWeakness weakness) {
