@@ -94,7 +94,8 @@ final class PlanFollower {
     private void failPlansOfFormerAddresses(Predicate<Server> isDead) throws IOException {
         for (RestoreNote former : seen) {
             Server server = former.server();
-            if (!server.raftId().equals(own.server().raftId()) || server.address().equals(own.server().address())) {
+            if (!server.raftId().equals(own.server().raftId())
+                    || server.address().equals(own.server().address())) {
                 continue;
             }
             Optional<Failure> failure = seen.stream()

@@ -3,8 +3,6 @@ package consul.launcher.operator.recovery.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.operator.recovery.simulator.Oracle.Event;
 import consul.launcher.operator.recovery.simulator.Oracle.Kind;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -140,11 +140,12 @@ class RestoreSimulatorTest {
         atFirstMove(restore, server -> server.disk.restored == State.HELD_BACK, launcher -> {
             history.after(0, () -> launcher.endConsul(1));
             // Its journal has the failure, and the store is about to get it.
-            Predicate<SimulatedServer> hasFailed =
-                    server -> server == launcher.server && restore.planOf(server).isEmpty();
+            Predicate<SimulatedServer> hasFailed = server ->
+                    server == launcher.server && restore.planOf(server).isEmpty();
             atFirstMove(restore, hasFailed, _ -> history.story.faults.cutOff(launcher.server));
             // By then the others have loaded the snapshot.
-            history.after(100, () -> restore.deadly.put(restore.snapshots.getFirst().name(), 1));
+            history.after(
+                    100, () -> restore.deadly.put(restore.snapshots.getFirst().name(), 1));
             history.after(100, history.story.faults::join);
         });
 
