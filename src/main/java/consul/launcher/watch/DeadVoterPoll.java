@@ -21,15 +21,16 @@ final class DeadVoterPoll {
     private static final int POLLS_BETWEEN_CHECKS = 20;
 
     private final ConsulClient agent;
-    private final BooleanSupplier isLockedOut;
+    private final BooleanSupplier hasOtherCause;
     private final Log log;
 
     private int pollsWithoutLeader;
     private boolean warned;
 
-    /// @param isLockedOut whether the other voters have a leader, or may have a leader that this server can't reach
-    DeadVoterPoll(ConsulClient agent, BooleanSupplier isLockedOut, Log log) {
-        this.isLockedOut = isLockedOut;
+    /// @param hasOtherCause whether the other voters have a leader, or may have one that this server can't reach, or
+    ///     whether this server waits for a restore
+    DeadVoterPoll(ConsulClient agent, BooleanSupplier hasOtherCause, Log log) {
+        this.hasOtherCause = hasOtherCause;
         this.agent = agent;
         this.log = log;
     }
@@ -57,8 +58,7 @@ final class DeadVoterPoll {
         if (missing.isEmpty() || Quorum.isReached(alive, voters.size())) {
             return;
         }
-        if (isLockedOut.getAsBoolean()) {
-            // The voters are missing only from this server's gossip pool.
+        if (hasOtherCause.getAsBoolean()) {
             return;
         }
         warned = true;

@@ -198,9 +198,10 @@ final class HealthLoop {
         passed = passes;
     }
 
-    boolean isLockedOut() {
+    /// Whether this server lacks a leader for another reason than dead voters.
+    boolean explainsMissingLeader() {
         AgentCondition condition = health.condition().state();
-        return condition.isLockedOut() || condition == AgentCondition.CUT_OFF;
+        return condition.isLockedOut() || condition == AgentCondition.CUT_OFF || condition == AgentCondition.AWAITS_RESTORE;
     }
 
     void stop() {

@@ -99,7 +99,7 @@ final class PollLoop {
         this.restarts = new ClientRestarts(agent.controls().pause(), agent.clock(), log);
         this.healthLoop = new HealthLoop(agent, restarts, isEnding, log);
         this.termination = new TerminationPoll(agent, this::endWithInstance, leave, log);
-        this.deadVoters = new DeadVoterPoll(client, healthLoop::isLockedOut, log);
+        this.deadVoters = new DeadVoterPoll(client, healthLoop::explainsMissingLeader, log);
         this.access = new AgentAccessPoll(
                 agent.reporting().features(), client, agent.reporting().observations(), log);
         this.tokens = new TokenPoll(client, agent.reporting().observations(), log);
