@@ -201,7 +201,9 @@ final class HealthLoop {
     /// Whether this server lacks a leader for another reason than dead voters.
     boolean explainsMissingLeader() {
         AgentCondition condition = health.condition().state();
-        return condition.isLockedOut() || condition == AgentCondition.CUT_OFF || condition == AgentCondition.AWAITS_RESTORE;
+        return condition.isLockedOut()
+                || condition == AgentCondition.CUT_OFF
+                || condition == AgentCondition.AWAITS_RESTORE;
     }
 
     void stop() {

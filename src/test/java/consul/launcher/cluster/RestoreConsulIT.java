@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.data.BootstrapReport;
+import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.operator.archive.SnapshotArchive;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.testkit.ClusterSecrets;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The automatic restore of a lost cluster, before its first election.
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoreConsulIT extends WithSnapshots {
+
+    private static final String OWN_ACLS =
+            "\"primary_datacenter\": \"dc1\", \"acl\": {\"enabled\": true, \"default_policy\": \"deny\"%s}, ";
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
@@ -74,13 +80,9 @@ final class RestoreConsulIT extends WithSnapshots {
     @Test
     @Tag("slow")
     void restoresWithoutAnyTokenThatWorksBeforeTheElection() {
-        String token = "7f3c0a52-9d41-4c6b-8e17-2b5d6f8a9c01";
-        String acls = "\"primary_datacenter\": \"dc1\", \"acl\": {\"enabled\": true, \"default_policy\": \"deny\"%s}, ";
-        prepare(acls.formatted(", \"tokens\": {\"master\": \"" + token + "\"}"));
-        variables.put("CONSUL_HTTP_TOKEN", token);
-        cluster.useToken(token);
+        prepareWithOwnAcls();
         lose(formWithSnapshot(), "terminate");
-        variables.putAll(cluster.variables(acls.formatted("") + QUICK_ELECTION, subnet.addresses(2, 3)));
+        variables.putAll(cluster.variables(OWN_ACLS.formatted("") + QUICK_ELECTION, subnet.addresses(2, 3)));
         variables.put("BOOTSTRAP_EXPECT", "2");
         cluster.launchInstance(LocalAgent.Spec.server(instance(3), subnet.address(3)));
 
@@ -139,12 +141,8 @@ final class RestoreConsulIT extends WithSnapshots {
     void waitsForAPersonWithAdviseAndCompletesTheLaunchHookMeanwhile() {
         prepare("");
         lose(formWithSnapshot(), "terminate");
-        cluster.ec2().command("group", "name=servers,launch=in");
-        variables.put("AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint());
-        variables.put("CONSUL_LAUNCH_HOOK", "in");
         variables.put("CONSUL_SNAPSHOT_RESTORE", "advise");
-        String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=servers";
-        cluster.ec2().command("launch", "id=" + instance(2) + ",address=" + subnet.address(2) + tags);
+        launchInGroupWithHook(2);
 
         LocalAgent server = startServer(2);
 
@@ -229,6 +227,41 @@ final class RestoreConsulIT extends WithSnapshots {
 
         LocalCluster.until(next::logTail, next::isReady);
         assertTrue(has(next, "old"), next::log);
+    }
+
+    /// Its token shows it no gossip, and it has no tag, so only the store tells it of the running cluster.
+    @Test
+    @Tag("slow")
+    void keepsTheLaunchHookWaitingForAReplacementThatCannotJoin() {
+        prepareWithOwnAcls();
+        variables.keySet().removeAll(List.of("TAG_KEY", "TAG_VALUE"));
+        formWithSnapshot();
+        variables.put("CONSUL_ENCRYPT", "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=");
+        variables.put("BOOTSTRAP_EXPECT", "3");
+        launchInGroupWithHook(2);
+
+        LocalAgent next = startServer(2);
+
+        next.awaitLog("restore blocked");
+        var report = new BootstrapReport(new LauncherFiles(next.data()));
+        assertFalse(report.read(Instant.now()).orElseThrow().isForRestore());
+        next.awaitLog("launch hook in not completed yet");
+        assertTrue(cluster.ec2().groupWaitsFor(instance(2)));
+    }
+
+    private void prepareWithOwnAcls() {
+        String token = "7f3c0a52-9d41-4c6b-8e17-2b5d6f8a9c01";
+        prepare(OWN_ACLS.formatted(", \"tokens\": {\"master\": \"" + token + "\"}"));
+        variables.put("CONSUL_HTTP_TOKEN", token);
+        cluster.useToken(token);
+    }
+
+    private void launchInGroupWithHook(int number) {
+        cluster.ec2().command("group", "name=servers,launch=in");
+        variables.put("AWS_ENDPOINT_URL_AUTO_SCALING", cluster.apiEndpoint());
+        variables.put("CONSUL_LAUNCH_HOOK", "in");
+        String tags = ",tag:Role=consul,tag:aws:autoscaling:groupName=servers";
+        cluster.ec2().command("launch", "id=" + instance(number) + ",address=" + subnet.address(number) + tags);
     }
 
     private void assertWaitsWithoutLeader(LocalAgent server, String text) {

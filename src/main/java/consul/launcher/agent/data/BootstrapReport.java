@@ -17,7 +17,7 @@ public record BootstrapReport(LauncherFiles files) {
     private static final Duration LIFETIME = Duration.ofSeconds(90);
 
     public enum Cause {
-        /// An earlier cluster isn't ruled out yet.
+        /// An earlier cluster isn't ruled out yet, such as one that this server has failed to join.
         EARLIER_CLUSTER,
         /// A restore is under way, and needs nobody.
         RESTORE,

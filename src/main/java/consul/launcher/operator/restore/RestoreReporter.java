@@ -53,11 +53,13 @@ final class RestoreReporter {
     /// Returns whether a person is needed.
     ///
     /// @param unchanged for how long no server has made a move
-    boolean blocked(Decision.Blocked<?> blocked, Duration unchanged, Step step) {
+    /// @param isNewCluster false if this server may only have failed to join a running cluster. Its health
+    ///     check and its launch hook must then stop the deployment
+    boolean blocked(Decision.Blocked<?> blocked, Duration unchanged, boolean isNewCluster, Step step) {
         boolean passesByItself = blocked.reason() instanceof RestoreObstacle obstacle && obstacle.isOtherServersTurn();
         if (passesByItself && unchanged.compareTo(PATIENCE) < 0) {
             String line = "no restore yet: " + blocked.what();
-            progress(line);
+            report.write(new Wait(isNewCluster ? Cause.RESTORE : Cause.EARLIER_CLUSTER, line));
             if (!context.clock().instant().isBefore(quietUntil)) {
                 step.info(line);
             }
@@ -67,7 +69,7 @@ final class RestoreReporter {
             // With a store that fails now and then, the two lines would otherwise alternate at each poll.
             quietUntil = context.clock().instant().plus(PATIENCE);
         }
-        report.write(new Wait(Cause.BLOCKED_RESTORE, blocked.line("restore")));
+        report.write(new Wait(isNewCluster ? Cause.BLOCKED_RESTORE : Cause.EARLIER_CLUSTER, blocked.line("restore")));
         step.warn(kindOf(blocked), blocked.line("restore"));
         return true;
     }

@@ -3,6 +3,7 @@ package consul.launcher.operator.restore;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
+import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.bootstrap.BootstrapFindings;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// 3. The [PlanFollower] has Consul load the snapshot as a non-voter, and makes it a voter when all have done so.
 public final class RestoreWatch implements Restorer {
 
-    /// A plan isn't made of older findings, as after a long download.
-    private static final Duration FRESH = Duration.ofSeconds(15);
+    /// A plan isn't made of older findings, as after a long download. A slow store's small requests take less.
+    private static final Duration FRESH = Duration.ofMinutes(2);
 
     /// The other servers usually answer a move within this time.
     private static final Duration MOMENTUM = Duration.ofSeconds(10);
@@ -278,10 +279,23 @@ public final class RestoreWatch implements Restorer {
     }
 
     private void report(Decision.Blocked<?> blocked, Step step) {
-        if (reporter.blocked(blocked, Duration.between(lastChange, now()), step) && !followsPlan()) {
+        boolean needsPerson = reporter.blocked(blocked, Duration.between(lastChange, now()), hasAllServers(), step);
+        if (needsPerson && !followsPlan()) {
             // A person may take days.
             context.seed().release();
         }
+    }
+
+    /// Whether the expected number of new servers is there. A permit shows that only if gossip can be read.
+    private boolean hasAllServers() {
+        if (follower != null && follower.seen().size() >= context.servers()) {
+            return true;
+        }
+        if (findings == null || findings.permit().isEmpty()) {
+            return followsPlan();
+        }
+        int blank = Collections.frequency(findings.probes().values(), PeerProbe.NO_PEERS);
+        return findings.facts().self().isPresent() || Math.max(1, blank) >= context.servers();
     }
 
     private static Decision.Blocked<?> failure(IOException cause) {

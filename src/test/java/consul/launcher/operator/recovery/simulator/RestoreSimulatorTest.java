@@ -168,6 +168,14 @@ class RestoreSimulatorTest {
     }
 
     @Test
+    void restoresFromAStoreThatTakesSecondsForEachRequest() {
+        SimulatedHistory history = calmLoss(0, RestoreWeakness.NONE);
+        history.after(30, () -> history.restore.orElseThrow().secondsOfCall = 4);
+
+        assertRestoresByItself(run(history));
+    }
+
+    @Test
     void repeatsNoWarningWhileTheStoreFailsEveryOtherRequest() {
         for (long seed = 0; seed < 3; seed++) {
             assertRestoresByItself(withFailingStore(seed, RestoreWeakness.NONE));

@@ -102,6 +102,9 @@ final class SimulatedRestore {
     long failsUntil;
     long stallsUntil;
 
+    /// How long each request to the store takes at least, also after the faults have ended.
+    int secondsOfCall;
+
     /// Whether a server that is cut off from the others can't reach the store either.
     boolean isBehindCut;
 
@@ -201,7 +204,7 @@ final class SimulatedRestore {
         if (!history.isHealed() && history.now < stallsUntil && random.nextInt(4) == 0) {
             history.interleaving.pause(random.nextInt(30));
         } else {
-            history.interleaving.pause(random.nextInt(20) == 0 ? SimulatedHistory.STEP : 0);
+            history.interleaving.pause(secondsOfCall + (random.nextInt(20) == 0 ? SimulatedHistory.STEP : 0));
         }
     }
 
