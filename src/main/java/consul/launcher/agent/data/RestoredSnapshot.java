@@ -89,7 +89,7 @@ public class RestoredSnapshot {
         RaftStores log = new RaftStores(files.data());
         boolean hasEntries = log.boltExists() ? !log.isBoltEmpty() : log.walHasEntries();
         return hasEntries
-                || ConsulFiles.entries(directory().getParent()).stream()
+                || ConsulFiles.entries(snapshots()).stream()
                         .map(snapshot -> snapshot.getFileName().toString())
                         .anyMatch(name -> !name.equals(NAME) && !name.endsWith(".tmp"));
     }
@@ -139,7 +139,7 @@ public class RestoredSnapshot {
     }
 
     public void discardStaged() throws IOException {
-        if (Files.exists(directory().resolveSibling(STAGED), LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.exists(snapshots().resolve(STAGED), LinkOption.NOFOLLOW_LINKS)) {
             change(snapshots -> NoFollow.deleteTree(snapshots.path().resolve(STAGED)));
         }
     }
@@ -203,7 +203,11 @@ public class RestoredSnapshot {
     }
 
     private Path directory() {
-        return files.data().resolve("raft/snapshots").resolve(NAME);
+        return snapshots().resolve(NAME);
+    }
+
+    private Path snapshots() {
+        return files.data().resolve("raft/snapshots");
     }
 
     private void change(Change change) throws IOException {
