@@ -107,7 +107,7 @@ final class StateEntry {
         while (texts.size() < head.values()) {
             texts.add(read(packed).text(name));
         }
-        return texts;
+        return List.copyOf(texts);
     }
 
     /// The bytes or the string in a field that must exist.

@@ -109,6 +109,8 @@ public final class QuorumTask implements Task {
             outage = null;
             reporter.endOutage();
             bootstrapReport.delete();
+            // A server may have put its note into the store just as it joined.
+            context.restorer().poll(step);
             Next next = preparation.run(step.call());
             step.observe(blockersLog.observe());
             return next;

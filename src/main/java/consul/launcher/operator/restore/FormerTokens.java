@@ -81,6 +81,6 @@ public final class FormerTokens {
                 sources.add(managed.variable());
             }
         }
-        return sources;
+        return List.copyOf(sources);
     }
 }

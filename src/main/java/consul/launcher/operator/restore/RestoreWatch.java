@@ -118,17 +118,23 @@ public final class RestoreWatch implements Restorer {
             if (follower == null) {
                 resume();
             }
-            if (follower != null && hasJoinedCluster()) {
-                follower.finish();
-                follower = null;
-                findings = null;
-                reporter.clear();
+            if ((follower != null || findings != null) && hasJoinedCluster()) {
+                finish();
             } else if (findings != null && !hasNothingToRestore() && isDue()) {
                 var _ = advance(findings, step);
             }
         } catch (IOException e) {
             report(failure(e), step);
         }
+    }
+
+    private void finish() throws IOException {
+        findings = null;
+        if (follower != null) {
+            follower.finish();
+            follower = null;
+        }
+        reporter.clear();
     }
 
     /// Takes over from an earlier operator.

@@ -168,6 +168,11 @@ class RestoreSimulatorTest {
     }
 
     @Test
+    void takesBackTheNoteThatAServerWroteJustAsItJoinedTheRestoredCluster() {
+        assertEquals(Optional.empty(), play(9031, RestoreWeakness.NONE).violation());
+    }
+
+    @Test
     void restoresFromAStoreThatTakesSecondsForEachRequest() {
         SimulatedHistory history = calmLoss(0, RestoreWeakness.NONE);
         history.after(30, () -> history.restore.orElseThrow().secondsOfCall = 4);
