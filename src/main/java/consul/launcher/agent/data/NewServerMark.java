@@ -25,15 +25,6 @@ public record NewServerMark(Path data) {
         }
     }
 
-    /// False if the file can't be read.
-    public boolean exists() {
-        try {
-            return read().isPresent();
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /// Empty if the file is missing or holds no time.
     public Optional<Instant> read() throws IOException {
         try {
