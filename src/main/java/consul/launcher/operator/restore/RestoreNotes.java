@@ -17,12 +17,24 @@ import okio.ByteString;
 /// @param cluster see [RestoreNote#cluster]
 record RestoreNotes(SnapshotStore store, String cluster) {
 
+    private static final String PREFIX = "restoring-";
     private static final int HASH_LENGTH = 8;
 
     /// @param expected servers whose notes are read by name, since a listing may miss a file that is being replaced
     List<RestoreNote> read(List<Server> expected) throws SnapshotException {
         Set<String> files = new TreeSet<>(files());
         expected.forEach(server -> files.add(fileOf(server)));
+        return readFiles(files);
+    }
+
+    /// The notes of other new clusters, which have another datacenter, tag or region.
+    List<RestoreNote> readRivals() throws SnapshotException {
+        String own = prefix();
+        return readFiles(store.find(name -> name.startsWith(PREFIX) && !name.startsWith(own))
+                .keySet());
+    }
+
+    private List<RestoreNote> readFiles(Set<String> files) throws SnapshotException {
         List<RestoreNote> notes = new ArrayList<>();
         for (String file : files) {
             Optional<String> text = store.readText(file);
@@ -54,7 +66,7 @@ record RestoreNotes(SnapshotStore store, String cluster) {
     }
 
     private String prefix() {
-        return "restoring-" + ByteString.encodeUtf8(cluster).sha256().hex().substring(0, HASH_LENGTH) + "-";
+        return PREFIX + ByteString.encodeUtf8(cluster).sha256().hex().substring(0, HASH_LENGTH) + "-";
     }
 
     private static RestoreNote parse(String file, String text) throws SnapshotException {

@@ -81,6 +81,10 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
                     + " bits",
             "if no client does, " + BY_HAND + "; with --as-is it keeps the snapshot's index and sessions");
 
+    static final RestoreObstacle CONTESTED = new RestoreObstacle(
+            "another new cluster wants to restore the same snapshots, with the servers {}",
+            "terminate the one that isn't meant to; or, on the other, " + BY_HAND);
+
     static final RestoreObstacle TOO_FEW = new RestoreObstacle(
             "too few servers are ready to restore",
             "start the missing servers, and see the others' logs: all need this launcher and this CONSUL_SNAPSHOT_URL",

@@ -64,6 +64,7 @@ public final class RestoreWatch implements Restorer {
     private Instant foundAt = Instant.MIN;
     private @Nullable Self self;
     private @Nullable PlanFollower follower;
+    private List<RestoreNote> rivals = List.of();
     private boolean isPromoted;
 
     private Instant lastChange;
@@ -90,6 +91,7 @@ public final class RestoreWatch implements Restorer {
         if (follower != null) {
             follower.namedServers().forEach(server -> instances.add(server.instance()));
         }
+        rivals.forEach(note -> instances.add(note.server().instance()));
         wantedInstances = Set.copyOf(instances);
         return wantedInstances;
     }
@@ -258,6 +260,10 @@ public final class RestoreWatch implements Restorer {
         if (latest.permit().isEmpty()) {
             return Optional.empty();
         }
+        List<String> living = livingRivals(following, latest);
+        if (!living.isEmpty() && RestoreOrder.read(context.files(), now()).isEmpty()) {
+            return Optional.of(new Decision.Blocked<>(RestoreObstacle.CONTESTED, living, ""));
+        }
         Decision<RestorePlan> decision = proposer.decide(self(latest), latest, content, following.seen());
         if (decision instanceof Decision.Blocked<RestorePlan> blocked) {
             return Optional.of(blocked);
@@ -268,6 +274,16 @@ public final class RestoreWatch implements Restorer {
             return obstacleOf(follow(following, latest, /* mayWrite= */ true));
         }
         return Optional.empty();
+    }
+
+    /// Each cluster writes its notes before it reads the others', so the later of two sees the earlier.
+    private List<String> livingRivals(PlanFollower following, BootstrapFindings latest) throws IOException {
+        rivals = new RestoreNotes(context.store(), following.own().cluster()).readRivals();
+        return rivals.stream()
+                .map(RestoreNote::server)
+                .filter(server -> !isDead(server, latest.facts()))
+                .map(Server::instance)
+                .toList();
     }
 
     private Optional<Decision.Blocked<?>> checkStore(BootstrapFindings latest) throws IOException {
