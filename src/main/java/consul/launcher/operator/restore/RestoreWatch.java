@@ -4,12 +4,9 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.agent.servers.PeerProbe;
-import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.bootstrap.BootstrapFindings;
 import consul.launcher.operator.bootstrap.Restorer;
-import consul.launcher.operator.cluster.Ec2Answers;
-import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.restore.PlanAgreement.Idle;
 import consul.launcher.operator.restore.PlanAgreement.Move;
 import consul.launcher.operator.restore.PlanAgreement.WaitFor;
@@ -38,23 +35,13 @@ public final class RestoreWatch implements Restorer {
     /// A plan isn't made of older findings, as after a long download. A slow store's small requests take less.
     private static final Duration FRESH = Duration.ofMinutes(2);
 
-    /// The other servers usually answer a move within this time.
-    private static final Duration MOMENTUM = Duration.ofSeconds(10);
-
-    /// The pause between two reads of the notes is this part of the time since they last changed.
-    private static final int PAUSE_DIVISOR = 20;
-
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
-
-    /// EC2 may not know an instance just after its launch, and forgets a terminated one after about an hour.
-    private static final Duration SURELY_LISTED = Duration.ofMinutes(30);
-
     private static final String STORE = "snapshot store";
 
     private final RestoreContext context;
     private final RestoreJournal journal;
     private final RestoreReporter reporter;
     private final PlanProposer proposer;
+    private final RestorePace pace;
 
     private @Nullable StoreContent store;
     private String storeFailure = "";
@@ -67,15 +54,12 @@ public final class RestoreWatch implements Restorer {
     private List<RestoreNote> rivals = List.of();
     private boolean isPromoted;
 
-    private Instant lastChange;
-    private Instant nextPoll = Instant.MIN;
-
     public RestoreWatch(RestoreContext context) {
         this.context = context;
         this.journal = new RestoreJournal(context.files());
         this.reporter = new RestoreReporter(context);
         this.proposer = new PlanProposer(context);
-        this.lastChange = now();
+        this.pace = new RestorePace(context.clock());
     }
 
     @Override
@@ -156,8 +140,7 @@ public final class RestoreWatch implements Restorer {
     }
 
     private boolean isDue() throws IOException {
-        return !now().isBefore(nextPoll)
-                || RestoreOrder.read(context.files(), now()).isPresent();
+        return pace.isReadDue() || RestoreOrder.read(context.files(), now()).isPresent();
     }
 
     @Override
@@ -168,7 +151,7 @@ public final class RestoreWatch implements Restorer {
     @Override
     public boolean isMoving() {
         // An operator that has just taken over can't move before it has findings.
-        return findings != null && followsPlan() && now().isBefore(lastChange.plus(MOMENTUM));
+        return findings != null && followsPlan() && pace.hasMomentum();
     }
 
     /// Returns whether the restore has reported how it stands.
@@ -182,8 +165,7 @@ public final class RestoreWatch implements Restorer {
         } catch (IOException e) {
             obstacle = Optional.of(failure(e));
         }
-        Duration pause = Duration.between(lastChange, now()).dividedBy(PAUSE_DIVISOR);
-        nextPoll = now().plus(Collections.min(List.of(pause, LONGEST_PAUSE)));
+        pace.beginPause();
 
         boolean decides = latest.permit().isPresent() || followsPlan() || isPromoted;
         if (decides) {
@@ -226,31 +208,17 @@ public final class RestoreWatch implements Restorer {
     private Move follow(PlanFollower following, BootstrapFindings latest, boolean mayWrite) throws IOException {
         List<RestoreNote> before = following.seen();
         try {
-            return following.advance(server -> isDead(server, latest.facts()), mayWrite);
+            return following.advance(lostServers(latest)::include, mayWrite);
         } finally {
             if (!following.seen().equals(before)) {
-                lastChange = now();
+                pace.notesChanged();
             }
             isPromoted = context.seed().state() == State.PROMOTED;
         }
     }
 
-    private boolean isDead(Server server, RecoveryFacts facts) {
-        return facts.ledger().proof(server.instance()).isPresent() || isForgotten(server, facts);
-    }
-
-    /// Whether EC2 no longer knows the server's instance. Its note would otherwise block every later restore.
-    private boolean isForgotten(Server server, RecoveryFacts facts) {
-        String instance = server.instance();
-        boolean wasAsked = InstanceId.isOne(instance) && askedInstances.contains(instance);
-        boolean isOld = server.emptySince()
-                .filter(since -> since.plus(SURELY_LISTED).isBefore(facts.ec2().at()))
-                .isPresent();
-        return wasAsked
-                && isOld
-                && Ec2Answers.trusted(facts.ec2().byId(), facts.instanceId())
-                        .filter(listed -> listed.state(instance).isEmpty())
-                        .isPresent();
+    private LostServers lostServers(BootstrapFindings latest) {
+        return new LostServers(latest.facts(), askedInstances);
     }
 
     private Optional<Decision.Blocked<?>> propose(PlanFollower following, BootstrapFindings latest) throws IOException {
@@ -281,7 +249,7 @@ public final class RestoreWatch implements Restorer {
         rivals = new RestoreNotes(context.store(), following.own().cluster()).readRivals();
         return rivals.stream()
                 .map(RestoreNote::server)
-                .filter(server -> !isDead(server, latest.facts()))
+                .filter(server -> !lostServers(latest).include(server))
                 .map(Server::instance)
                 .toList();
     }
@@ -301,7 +269,7 @@ public final class RestoreWatch implements Restorer {
     }
 
     private void report(Decision.Blocked<?> blocked, Step step) {
-        boolean needsPerson = reporter.blocked(blocked, Duration.between(lastChange, now()), hasAllServers(), step);
+        boolean needsPerson = reporter.blocked(blocked, pace.unchangedFor(), hasAllServers(), step);
         if (needsPerson && !followsPlan()) {
             // A person may take days.
             context.seed().release();
