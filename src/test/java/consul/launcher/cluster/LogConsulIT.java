@@ -82,6 +82,8 @@ final class LogConsulIT {
         variables.put("CONSUL_LAUNCHER_DEBUG", "true");
         variables.put("CONSUL_SNAPSHOT_URL", "s3://bucket/consul");
         variables.put("AWS_ENDPOINT_URL_S3", AwsIsolation.DEAD_END);
+        // A new server would otherwise wait for that store.
+        variables.put("CONSUL_SNAPSHOT_RESTORE", "off");
 
         LocalAgent agent = ClusterSecrets.startServer(cluster, server, variables);
         for (String request : List.of(
