@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -212,6 +213,31 @@ final class RestoreConsulIT extends WithSnapshots {
         cluster.ask(server, "snapshot", "restore", "--yes", good.toString()).exits(0);
         LocalCluster.until(server::logTail, () -> has(server, "old"));
         assertEquals(1, server.log().split("it is taken out again", -1).length - 1, server::log);
+    }
+
+    @Test
+    @Tag("slow")
+    void waitsForAnotherNewClusterOnlyWhileThatCouldRestoreByItself() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        cluster.ec2().command("launch", "id=" + instance(8) + ",address=" + subnet.address(8));
+        leaveNoteOfAnotherCluster(instance(8), subnet.address(8));
+        leaveNoteOfAnotherCluster("outside-ec2", subnet.address(9));
+
+        LocalAgent server = startServer(2);
+
+        assertWaitsWithoutLeader(server, "the same snapshots, with the servers " + instance(8));
+        assertFalse(server.log().contains("outside-ec2"), server::log);
+        cluster.ec2().command("terminate", "id=" + instance(8));
+        LocalCluster.until(server::logTail, () -> has(server, "old"));
+    }
+
+    private void leaveNoteOfAnotherCluster(String instance, String address) throws IOException {
+        Files.writeString(store().resolve("restoring-00000000-" + address + "-8300"), """
+                {"cluster": "dc1 tag:staging", "version": "2.1.1", "stage": "waiting",
+                 "server": {"id": "%s", "instance": "%s", "address": "%s:8300"}}
+                """.formatted(
+                        UUID.randomUUID(), instance, address));
     }
 
     @Test

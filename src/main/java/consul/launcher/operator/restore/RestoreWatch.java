@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.agent.servers.PeerProbe;
+import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.bootstrap.BootstrapFindings;
 import consul.launcher.operator.bootstrap.Restorer;
@@ -244,13 +245,15 @@ public final class RestoreWatch implements Restorer {
         return Optional.empty();
     }
 
-    /// Each cluster writes its notes before it reads the others', so the later of two sees the earlier.
+    /// Each cluster writes its notes before it reads the others', so the later of two sees the earlier. A server
+    /// outside EC2 is no rival, since it never restores by itself.
     private List<String> livingRivals(PlanFollower following, BootstrapFindings latest) throws IOException {
         rivals = new RestoreNotes(context.store(), following.own().cluster()).readRivals();
         return rivals.stream()
                 .map(RestoreNote::server)
                 .filter(server -> !lostServers(latest).include(server))
                 .map(Server::instance)
+                .filter(InstanceId::isOne)
                 .toList();
     }
 
