@@ -4,12 +4,12 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalAgent.Reply;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Two applications that take one lock in turns, each with a session as that of `consul lock`. They retry whatever
 /// fails, until this is closed.
@@ -29,14 +29,13 @@ public final class LockRivals implements AutoCloseable {
     private final AtomicInteger holders = new AtomicInteger();
     private final AtomicInteger grants = new AtomicInteger();
     private final AtomicInteger doubleGrants = new AtomicInteger();
-    private final List<Thread> threads;
+    private final ExecutorService applications = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean over;
 
     public LockRivals(LocalAgent client) {
         this.client = client;
-        this.threads = Stream.generate(() -> Thread.startVirtualThread(this::compete))
-                .limit(2)
-                .toList();
+        applications.execute(this::compete);
+        applications.execute(this::compete);
     }
 
     private void compete() {
@@ -92,12 +91,6 @@ public final class LockRivals implements AutoCloseable {
     @Override
     public void close() {
         over = true;
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        applications.close();
     }
 }
