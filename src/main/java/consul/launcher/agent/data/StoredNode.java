@@ -136,7 +136,7 @@ public final class StoredNode {
 
     /// The address that a new agent advertises; empty if serf's file doesn't show which member the agent is.
     public Optional<String> advertisedHost() {
-        return SerfSnapshot.read(lanFile).creatorsHost();
+        return SerfSnapshot.read(lanFile).creatorsHost().map(IpAddress::withoutBrackets);
     }
 
     /// The addresses of members that were alive when the agent last ran, which may include its own.
