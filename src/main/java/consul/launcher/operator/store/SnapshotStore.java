@@ -34,17 +34,17 @@ public interface SnapshotStore {
                 .location()
                 .orElseThrow(() -> new SnapshotException("no place for snapshots is known: set CONSUL_SNAPSHOT_URL"
                         + " to s3://bucket/prefix or to file:///path"));
-        return open(location, settings, progress);
-    }
-
-    static SnapshotStore open(Location location, Settings settings) {
-        return open(location, settings, (_, _) -> {});
-    }
-
-    private static SnapshotStore open(Location location, Settings settings, TransferProgress progress) {
         return switch (location) {
             case Location.Directory(Path path) -> new FileSnapshotStore(path);
             case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, progress);
+        };
+    }
+
+    /// A store that fails instead of hanging. A lost cluster has no leader meanwhile, and must get to say why.
+    static SnapshotStore openForRestore(Location location, Settings settings) {
+        return switch (location) {
+            case Location.Directory(Path path) -> new StallLimitedStore(path);
+            case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, (_, _) -> {});
         };
     }
 
