@@ -7,11 +7,13 @@ import consul.launcher.operator.restore.RaftSeed.Inspection;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoreOwner.Server;
 import consul.launcher.operator.task.Decision;
+import consul.launcher.operator.task.Obstacle;
 import consul.launcher.operator.task.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /// Says what a restore does and what it waits for: in the log, the [BootstrapReport] and the audit log.
 final class RestoreReporter {
@@ -19,11 +21,16 @@ final class RestoreReporter {
     /// How long the other servers may take for their part before a person is asked.
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /// The obstacles whose detail is an error's message.
+    private static final Set<Obstacle> ERRORS = Set.of(RestoreObstacle.UNREADABLE, RestoreObstacle.FAILED);
+
     private final RestoreContext context;
     private final BootstrapReport report;
 
     private Optional<SnapshotName> announced = Optional.empty();
     private Instant quietUntil = Instant.MIN;
+    private String loggedError = "";
+    private Instant nextErrorAt = Instant.MIN;
 
     RestoreReporter(RestoreContext context) {
         this.context = context;
@@ -70,14 +77,23 @@ final class RestoreReporter {
             quietUntil = context.clock().instant().plus(PATIENCE);
         }
         report.write(new Wait(isNewCluster ? Cause.BLOCKED_RESTORE : Cause.EARLIER_CLUSTER, blocked.line("restore")));
-        step.warn(kindOf(blocked), blocked.line("restore"));
+        warn(blocked, step);
         return true;
     }
 
-    /// A store that fails only some requests is one problem, whichever step it hits.
-    private static String kindOf(Decision.Blocked<?> blocked) {
-        var reason = blocked.reason().equals(RestoreObstacle.UNREADABLE) ? RestoreObstacle.FAILED : blocked.reason();
-        return reason.what() + blocked.subjects();
+    /// A store that fails only some requests is one problem, whichever step it hits. But another error may follow
+    /// one that a person has fixed, so a different one is logged too, once in a while.
+    private void warn(Decision.Blocked<?> blocked, Step step) {
+        if (!ERRORS.contains(blocked.reason())) {
+            step.warn(blocked.reason().what() + blocked.subjects(), blocked.line("restore"));
+            return;
+        }
+        Instant now = context.clock().instant();
+        if (!blocked.detail().equals(loggedError) && !now.isBefore(nextErrorAt)) {
+            loggedError = blocked.detail();
+            nextErrorAt = now.plus(PATIENCE);
+        }
+        step.warn(loggedError, blocked.line("restore"));
     }
 
     void restored(SnapshotName name, Server self) throws IOException {
