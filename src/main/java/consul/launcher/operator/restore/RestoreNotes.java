@@ -28,7 +28,7 @@ record RestoreNotes(SnapshotStore store, String cluster) {
     }
 
     /// The notes of other new clusters, which have another datacenter, tag or region.
-    List<RestoreNote> readRivals() throws SnapshotException {
+    List<RestoreNote> readOtherClusters() throws SnapshotException {
         String own = prefix();
         return readFiles(store.find(name -> name.startsWith(PREFIX) && !name.startsWith(own))
                 .keySet());

@@ -83,7 +83,8 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
 
     static final RestoreObstacle CONTESTED = new RestoreObstacle(
             "another new cluster wants to restore the same snapshots, with the servers {}",
-            "terminate the one that isn't meant to; or, on the other, " + BY_HAND);
+            "give the one that isn't meant to a CONSUL_SNAPSHOT_URL of its own, and delete its files 'restoring-…' in"
+                    + " this store; or, on the other, " + BY_HAND);
 
     static final RestoreObstacle TOO_FEW = new RestoreObstacle(
             "too few servers are ready to restore",

@@ -4,7 +4,6 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.agent.servers.PeerProbe;
-import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.bootstrap.BootstrapFindings;
 import consul.launcher.operator.bootstrap.Restorer;
@@ -52,7 +51,7 @@ public final class RestoreWatch implements Restorer {
     private Instant foundAt = Instant.MIN;
     private @Nullable Self self;
     private @Nullable PlanFollower follower;
-    private List<RestoreNote> rivals = List.of();
+    private List<RestoreNote> ofOtherClusters = List.of();
     private boolean isPromoted;
 
     public RestoreWatch(RestoreContext context) {
@@ -76,7 +75,7 @@ public final class RestoreWatch implements Restorer {
         if (follower != null) {
             follower.namedServers().forEach(server -> instances.add(server.instance()));
         }
-        rivals.forEach(note -> instances.add(note.server().instance()));
+        ofOtherClusters.forEach(note -> instances.add(note.server().instance()));
         wantedInstances = Set.copyOf(instances);
         return wantedInstances;
     }
@@ -229,9 +228,9 @@ public final class RestoreWatch implements Restorer {
         if (latest.permit().isEmpty()) {
             return Optional.empty();
         }
-        List<String> living = livingRivals(following, latest);
-        if (!living.isEmpty() && RestoreOrder.read(context.files(), now()).isEmpty()) {
-            return Optional.of(new Decision.Blocked<>(RestoreObstacle.CONTESTED, living, ""));
+        List<String> rivals = findRivals(following, latest, content);
+        if (!rivals.isEmpty() && RestoreOrder.read(context.files(), now()).isEmpty()) {
+            return Optional.of(new Decision.Blocked<>(RestoreObstacle.CONTESTED, rivals, ""));
         }
         Decision<RestorePlan> decision = proposer.decide(self(latest), latest, content, following.seen());
         if (decision instanceof Decision.Blocked<RestorePlan> blocked) {
@@ -245,16 +244,10 @@ public final class RestoreWatch implements Restorer {
         return Optional.empty();
     }
 
-    /// Each cluster writes its notes before it reads the others', so the later of two sees the earlier. A server
-    /// outside EC2 is no rival, since it never restores by itself.
-    private List<String> livingRivals(PlanFollower following, BootstrapFindings latest) throws IOException {
-        rivals = new RestoreNotes(context.store(), following.own().cluster()).readRivals();
-        return rivals.stream()
-                .map(RestoreNote::server)
-                .filter(server -> !lostServers(latest).include(server))
-                .map(Server::instance)
-                .filter(InstanceId::isOne)
-                .toList();
+    private List<String> findRivals(PlanFollower following, BootstrapFindings latest, StoreContent content)
+            throws IOException {
+        ofOtherClusters = new RestoreNotes(context.store(), following.own().cluster()).readOtherClusters();
+        return new Rivals(following.seen(), content.owner(), lostServers(latest)::include).among(ofOtherClusters);
     }
 
     private Optional<Decision.Blocked<?>> checkStore(BootstrapFindings latest) throws IOException {
