@@ -275,6 +275,80 @@ final class RestoreConsulIT extends WithSnapshots {
         assertTrue(cluster.ec2().groupWaitsFor(instance(2)));
     }
 
+    @Test
+    @Tag("slow")
+    void restoresOnAnInstanceWhoseFirstServerHadTheWrongDatacenter() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        LocalAgent mistaken =
+                cluster.start(LocalAgent.Spec.server(instance(2), subnet.address(2)), variables, "-datacenter=dc2");
+        mistaken.awaitLog("snapshots of another datacenter");
+        mistaken.stop();
+        Files.move(mistaken.data(), directory.resolve("mistaken-data"));
+
+        LocalAgent server = startServer(2);
+
+        LocalCluster.until(server::logTail, () -> has(server, "old"));
+    }
+
+    @Test
+    @Tag("slow")
+    void logsASecondFailureThatHasAnotherCause() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        Files.writeString(store().resolve("restoring-damaged"), "no JSON");
+        Path away = Files.move(store(), directory.resolve("away"));
+        LocalAgent server = startServer(2);
+        server.awaitLog("restore blocked: the store can't be read");
+
+        Files.move(away, store());
+
+        server.awaitLog("'restoring-damaged' in the snapshots' store is damaged");
+    }
+
+    /// The read of a pipe without a writer hangs, as does that of a file on an EFS that doesn't answer.
+    @Test
+    @Tag("slow")
+    void namesAStoreThatHangsAndCompletesTheLaunchHookMeanwhile() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        Path owner = store().resolve("cluster");
+        Files.delete(owner);
+        Command.of("mkfifo", owner).run().exits(0);
+        launchInGroupWithHook(2);
+
+        LocalAgent server = startServer(2);
+
+        server.awaitLog("restore blocked");
+        LocalCluster.until(server::logTail, () -> cluster.ask(server, "health").exitCode() == 0);
+        LocalCluster.until(server::logTail, () -> !cluster.ec2().groupWaitsFor(instance(2)));
+    }
+
+    /// Release 0.12.0 left that key, and no cluster id, in an empty cluster whose restore was waiting.
+    @Test
+    @Tag("slow")
+    void savesNothingInAnOwnerlessStoreWhileAnEarlierReleasesRestoreWaits() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        SnapshotName lost = newest();
+        Files.delete(store().resolve("cluster"));
+        String url = variables.remove("CONSUL_SNAPSHOT_URL");
+        LocalAgent empty = startServer(2);
+        write(empty, "consul-launcher/restore-waits");
+        empty.stop();
+        variables.put("CONSUL_SNAPSHOT_URL", url);
+        variables.put("CONSUL_SNAPSHOT_INTERVAL", "10s");
+
+        LocalAgent server = startServer(2);
+
+        LocalCluster.until(
+                server::logTail, () -> server.log().matches("(?s).*(saved snapshot|no snapshot is taken).*"));
+        assertEquals(lost, newest(), server::log);
+        cluster.ask(server, "snapshot", "restore", "--yes", "latest").exits(0);
+        assertTrue(has(server, "old"), server::log);
+        cluster.ask(server, "snapshot", "save").exits(0);
+    }
+
     private void prepareWithOwnAcls() {
         String token = "7f3c0a52-9d41-4c6b-8e17-2b5d6f8a9c01";
         prepare(OWN_ACLS.formatted(", \"tokens\": {\"master\": \"" + token + "\"}"));

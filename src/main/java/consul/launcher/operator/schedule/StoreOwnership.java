@@ -6,6 +6,7 @@ import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.FailSafe;
+import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
@@ -48,6 +49,9 @@ public record StoreOwnership(
 
     /// Short, since a snapshot waits for it, and needs no account.
     private static final Duration ACCOUNT_TIMEOUT = Duration.ofSeconds(3);
+
+    /// In data of format 9, this key marks an empty cluster that was elected in the place of a lost one.
+    private static final String RESTORE_WAITS = StateClient.KEY_PREFIX + "restore-waits";
 
     /// Prepares the store for this cluster's snapshots, and records which servers the cluster has now.
     ///
@@ -129,6 +133,12 @@ public record StoreOwnership(
     private void holdUnlessOwn() throws SnapshotException {
         if (ids().read(StateClient.CLUSTER_ID).isPresent()) {
             return;
+        }
+        if (settings.snapshot().restore() != RecoveryMode.OFF
+                && ids().read(RESTORE_WAITS).isPresent()) {
+            throw new SnapshotException("no snapshot is taken, since this cluster began empty, and the store's"
+                    + " snapshots weren't restored into it: " + RestoreObstacle.RESTORE_LATEST
+                    + "; or set CONSUL_SNAPSHOT_RESTORE=off, which gives this cluster the store");
         }
         HeldSnapshots.hold(store, clock.instant());
         log.warn("the store has snapshots that this cluster may not have taken, and no file '" + ClusterMarker.OWNER
