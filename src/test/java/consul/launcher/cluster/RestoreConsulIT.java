@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -217,27 +216,16 @@ final class RestoreConsulIT extends WithSnapshots {
 
     @Test
     @Tag("slow")
-    void waitsForAnotherNewClusterOnlyWhileThatCouldRestoreByItself() throws IOException {
+    void waitsForAPersonAtAStoreWithoutAnOwner() throws IOException {
         prepare("");
         lose(formWithSnapshot(), "terminate");
-        cluster.ec2().command("launch", "id=" + instance(8) + ",address=" + subnet.address(8));
-        leaveNoteOfAnotherCluster(instance(8), subnet.address(8));
-        leaveNoteOfAnotherCluster("outside-ec2", subnet.address(9));
+        Files.delete(store().resolve("cluster"));
 
         LocalAgent server = startServer(2);
 
-        assertWaitsWithoutLeader(server, "the same snapshots, with the servers " + instance(8));
-        assertFalse(server.log().contains("outside-ec2"), server::log);
-        cluster.ec2().command("terminate", "id=" + instance(8));
+        assertWaitsWithoutLeader(server, "doesn't record the tag");
+        cluster.ask(server, "snapshot", "restore", "--yes").exits(0);
         LocalCluster.until(server::logTail, () -> has(server, "old"));
-    }
-
-    private void leaveNoteOfAnotherCluster(String instance, String address) throws IOException {
-        Files.writeString(store().resolve("restoring-00000000-" + address + "-8300"), """
-                {"cluster": "dc1 tag:staging", "version": "2.1.1", "stage": "waiting",
-                 "server": {"id": "%s", "instance": "%s", "address": "%s:8300"}}
-                """.formatted(
-                        UUID.randomUUID(), instance, address));
     }
 
     @Test
@@ -296,14 +284,15 @@ final class RestoreConsulIT extends WithSnapshots {
     void logsASecondFailureThatHasAnotherCause() throws IOException {
         prepare("");
         lose(formWithSnapshot(), "terminate");
-        Files.writeString(store().resolve("restoring-damaged"), "no JSON");
+        Files.writeString(
+                store().resolve("cluster"), "interval=never\n" + Files.readString(store().resolve("cluster")));
         Path away = Files.move(store(), directory.resolve("away"));
         LocalAgent server = startServer(2);
         server.awaitLog("restore blocked: the store can't be read");
 
         Files.move(away, store());
 
-        server.awaitLog("'restoring-damaged' in the snapshots' store is damaged");
+        server.awaitLog("'cluster' in the snapshots' store is damaged");
     }
 
     /// The read of a pipe without a writer hangs, as does that of a file on an EFS that doesn't answer.

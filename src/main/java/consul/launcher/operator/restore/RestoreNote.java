@@ -10,11 +10,9 @@ import consul.launcher.operator.store.StoreOwner.Server;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// What a new server tells the others about its part in a restore. Without a leader Consul's API may deny every token,
 /// so the notes lie in the store.
@@ -42,18 +40,6 @@ public record RestoreNote(String cluster, Server server, String version, Stage s
     static RestoreNote first(RaftSeed.Self self, Set<String> scope) {
         String cluster = self.datacenter() + " " + String.join(" ", new TreeSet<>(scope));
         return new RestoreNote(cluster, self.server(), self.version(), new Waiting(), Optional.empty());
-    }
-
-    String datacenter() {
-        return wordsOfCluster().getFirst();
-    }
-
-    Set<String> scope() {
-        return wordsOfCluster().stream().skip(1).collect(Collectors.toSet());
-    }
-
-    private List<String> wordsOfCluster() {
-        return List.of(cluster.strip().split(" "));
     }
 
     public Optional<RestorePlan> plan() {

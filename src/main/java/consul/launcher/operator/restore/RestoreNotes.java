@@ -24,17 +24,6 @@ record RestoreNotes(SnapshotStore store, String cluster) {
     List<RestoreNote> read(List<Server> expected) throws SnapshotException {
         Set<String> files = new TreeSet<>(files());
         expected.forEach(server -> files.add(fileOf(server)));
-        return readFiles(files);
-    }
-
-    /// The notes of other new clusters, which have another datacenter, tag or region.
-    List<RestoreNote> readOtherClusters() throws SnapshotException {
-        String own = prefix();
-        return readFiles(store.find(name -> name.startsWith(PREFIX) && !name.startsWith(own))
-                .keySet());
-    }
-
-    private List<RestoreNote> readFiles(Set<String> files) throws SnapshotException {
         List<RestoreNote> notes = new ArrayList<>();
         for (String file : files) {
             Optional<String> text = store.readText(file);

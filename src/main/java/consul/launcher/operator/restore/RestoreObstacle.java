@@ -40,8 +40,8 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
             "the snapshots are those of a cluster with another tag or region, with the servers {}", IF_LOST);
 
     static final RestoreObstacle UNKNOWN_OWNER = new RestoreObstacle(
-            "the store doesn't say whose snapshots it has, so their cluster counts as running until {}",
-            "if it is lost, " + BY_HAND + "; " + EMPTY);
+            "the store doesn't record the tag of the cluster that took its snapshots",
+            "if they are this cluster's, " + BY_HAND + "; " + EMPTY);
 
     static final RestoreObstacle FOREIGN_DATACENTER = new RestoreObstacle(
             "the store has snapshots of another datacenter, {}",
@@ -80,11 +80,6 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
             "the restore would raise the raft index to {}, which can't be undone, and breaks clients that keep it in 32"
                     + " bits",
             "if no client does, " + BY_HAND + "; with --as-is it keeps the snapshot's index and sessions");
-
-    static final RestoreObstacle CONTESTED = new RestoreObstacle(
-            "another new cluster wants to restore the same snapshots, with the servers {}",
-            "give the one that isn't meant to a CONSUL_SNAPSHOT_URL of its own, and delete its files 'restoring-…' in"
-                    + " this store; or, on the other, " + BY_HAND);
 
     static final RestoreObstacle TOO_FEW = new RestoreObstacle(
             "too few servers are ready to restore",

@@ -9,6 +9,7 @@ import consul.launcher.operator.bootstrap.BootstrapPolicy.Permit;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.restore.RaftSeed.Inspection;
 import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.operator.store.StoreOwner;
 import consul.launcher.operator.task.Decision;
 import java.time.Instant;
 import java.util.Collection;
@@ -67,13 +68,11 @@ record RestorePolicy(
         return ifAny(RestoreObstacle.EARLIER_CLUSTER, permit.unknown());
     }
 
-    /// A store that records no owner can only be judged by its age.
+    /// Without a recorded tag, any number of new clusters would each take the snapshots for their own.
     private Optional<Decision<RestoreOrder>> checkUnknownOwner() {
-        Instant quiet = store.quietFrom(settings);
-        if (store.owner().isPresent() || !now.isBefore(quiet)) {
-            return Optional.empty();
-        }
-        return Optional.of(blocked(RestoreObstacle.UNKNOWN_OWNER, quiet.toString(), ""));
+        return store.owner().filter(StoreOwner::hasTag).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Decision.Blocked<>(RestoreObstacle.UNKNOWN_OWNER, List.of(), ""));
     }
 
     /// Of two new clusters with one tag neither restores, instead of the quicker one.

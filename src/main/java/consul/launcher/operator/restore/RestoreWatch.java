@@ -51,7 +51,6 @@ public final class RestoreWatch implements Restorer {
     private Instant foundAt = Instant.MIN;
     private @Nullable Self self;
     private @Nullable PlanFollower follower;
-    private List<RestoreNote> ofOtherClusters = List.of();
     private boolean isPromoted;
 
     public RestoreWatch(RestoreContext context) {
@@ -75,7 +74,6 @@ public final class RestoreWatch implements Restorer {
         if (follower != null) {
             follower.namedServers().forEach(server -> instances.add(server.instance()));
         }
-        ofOtherClusters.forEach(note -> instances.add(note.server().instance()));
         wantedInstances = Set.copyOf(instances);
         return wantedInstances;
     }
@@ -228,10 +226,6 @@ public final class RestoreWatch implements Restorer {
         if (latest.permit().isEmpty()) {
             return Optional.empty();
         }
-        List<String> rivals = findRivals(following, latest, content);
-        if (!rivals.isEmpty() && RestoreOrder.read(context.files(), now()).isEmpty()) {
-            return Optional.of(new Decision.Blocked<>(RestoreObstacle.CONTESTED, rivals, ""));
-        }
         Decision<RestorePlan> decision = proposer.decide(self(latest), latest, content, following.seen());
         if (decision instanceof Decision.Blocked<RestorePlan> blocked) {
             return Optional.of(blocked);
@@ -242,12 +236,6 @@ public final class RestoreWatch implements Restorer {
             return obstacleOf(follow(following, latest, /* mayWrite= */ true));
         }
         return Optional.empty();
-    }
-
-    private List<String> findRivals(PlanFollower following, BootstrapFindings latest, StoreContent content)
-            throws IOException {
-        ofOtherClusters = new RestoreNotes(context.store(), following.own().cluster()).readOtherClusters();
-        return new Rivals(following.seen(), content.owner(), lostServers(latest)::include).among(ofOtherClusters);
     }
 
     private Optional<Decision.Blocked<?>> checkStore(BootstrapFindings latest) throws IOException {

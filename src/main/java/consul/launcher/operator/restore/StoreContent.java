@@ -3,7 +3,6 @@ package consul.launcher.operator.restore;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.PeerProbe;
-import consul.launcher.common.settings.SnapshotSettings;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
@@ -42,11 +41,6 @@ record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
         return owner.map(cluster -> cluster.marker().servers()).orElse(Set.of());
     }
 
-    /// When the owner will have missed two snapshots.
-    Instant quietFrom(SnapshotSettings own) {
-        return SnapshotPolicy.quietFrom(owner, newest().time(), own);
-    }
-
     /// Why the new servers must not write to the store; empty if it has no owner, or if that is lost.
     ///
     /// @param findings in which EC2 was also asked for [#ownersServers]
@@ -60,7 +54,7 @@ record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
         }
         DescribeInstancesResult ec2 = findings.facts().ec2().byId();
         List<Server> blank = blankServers(self, findings);
-        Instant quiet = quietFrom(context.settings());
+        Instant quiet = SnapshotPolicy.quietFrom(owner, newest().time(), context.settings());
         boolean mayHaveMoved =
                 findings.permit().filter(permit -> permit.unknown().isEmpty()).isEmpty();
         StoreOwner judged = mayHaveMoved ? owner.get().withoutAccount() : owner.get();

@@ -223,6 +223,10 @@ public record StoreOwner(
         return otherScope.containsAll(scope);
     }
 
+    public boolean hasTag() {
+        return scope.stream().anyMatch(word -> word.startsWith(TAG));
+    }
+
     /// Whether the owner is lost: each of its servers' instances is terminated, or one of these servers has taken
     /// the old server's place there.
     ///
@@ -263,9 +267,8 @@ public record StoreOwner(
 
     /// False without a recorded tag and region, since [#isWithin] then lets any cluster of the account pass.
     private boolean sharesAccountWith(Set<String> instances, DescribeInstancesResult ec2) {
-        boolean hasTag = scope.stream().anyMatch(word -> word.startsWith(TAG));
         boolean hasRegion = scope.stream().anyMatch(word -> word.startsWith(REGION));
-        return hasTag && hasRegion && account.isPresent() && account.equals(ec2.accountOf(instances));
+        return hasTag() && hasRegion && account.isPresent() && account.equals(ec2.accountOf(instances));
     }
 
     private static Set<String> all(List<Server> servers, Function<Server, String> part) {

@@ -49,6 +49,7 @@ final class RestorePolicyTest {
     private RecoveryMode mode = RecoveryMode.AUTO;
     private Set<String> unknown = Set.of();
     private boolean hasOwner = true;
+    private Set<String> ownersScope = Set.of("tag:production", "region:eu-west-1");
     private boolean isDamaged;
     private List<String> changedSecrets = List.of();
     private long index = 2_000_000;
@@ -84,12 +85,18 @@ final class RestorePolicyTest {
     }
 
     @Test
-    void saysUntilWhenAStoreWithoutAnOwnerCountsAsInUse() {
+    void restoresNothingFromAStoreWithoutAnOwnerHoweverOldItsSnapshotsAre() {
         hasOwner = false;
-
-        assertTrue(assertBlockedBy(RestoreObstacle.UNKNOWN_OWNER).contains("2027-01-09T13:30:00Z"));
         snapshots.set(0, snapshot(120, "dc1", "1.22.7", 1000));
-        assertInstanceOf(Decision.Do.class, decide());
+
+        assertTrue(assertBlockedBy(RestoreObstacle.UNKNOWN_OWNER).contains("'consul-launcher snapshot restore'"));
+    }
+
+    @Test
+    void restoresNothingOfAClusterThatHadNoTag() {
+        ownersScope = Set.of("region:eu-west-1");
+
+        assertTrue(assertBlockedBy(RestoreObstacle.UNKNOWN_OWNER).contains("doesn't record the tag"));
     }
 
     @Test
@@ -157,7 +164,7 @@ final class RestorePolicyTest {
 
     private Decision<RestoreOrder> decide() {
         var marker = new ClusterMarker("lost", NOW, Set.of("i-dead0001"));
-        var owner = new StoreOwner(marker, Set.of(), Set.of(), Set.of(), Optional.empty());
+        var owner = new StoreOwner(marker, Set.of(), Set.of(), ownersScope, Optional.empty());
         var policy = new RestorePolicy(
                 new SnapshotSettings(Optional.empty(), Duration.ofHours(1), 30, mode),
                 "dc1",

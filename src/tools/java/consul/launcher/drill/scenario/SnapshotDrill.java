@@ -187,7 +187,7 @@ public final class SnapshotDrill implements AutoCloseable {
         }
     }
 
-    /// As in a store that records no tag. Only the owner's instances and the other rival then hold a rival back.
+    /// As in a store of format 8, where nothing says which of the two is the owner's successor.
     private void forgetOwnersScope() {
         Path owner = store.resolve("cluster");
         io(() -> Files.writeString(owner, Files.readString(owner).replaceAll("(?m)^scope=.*\n", "")));
