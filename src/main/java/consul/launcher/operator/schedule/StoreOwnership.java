@@ -6,7 +6,6 @@ import consul.launcher.agent.api.StateClient;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.FailSafe;
-import consul.launcher.common.settings.RecoveryMode;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
@@ -134,11 +133,10 @@ public record StoreOwnership(
         if (ids().read(StateClient.CLUSTER_ID).isPresent()) {
             return;
         }
-        if (settings.snapshot().restore() != RecoveryMode.OFF
-                && ids().read(RESTORE_WAITS).isPresent()) {
+        if (ids().read(RESTORE_WAITS).isPresent()) {
             throw new SnapshotException("no snapshot is taken, since this cluster began empty, and the store's"
                     + " snapshots weren't restored into it: " + RestoreObstacle.RESTORE_LATEST
-                    + "; or set CONSUL_SNAPSHOT_RESTORE=off, which gives this cluster the store");
+                    + "; or delete the key " + RESTORE_WAITS + ", which gives this cluster the store");
         }
         HeldSnapshots.hold(store, clock.instant());
         log.warn("the store has snapshots that this cluster may not have taken, and no file '" + ClusterMarker.OWNER
