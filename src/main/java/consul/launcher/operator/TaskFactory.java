@@ -131,8 +131,7 @@ final class TaskFactory {
         if (!new FailSafe(settings).restoresSnapshots()) {
             return Restorer.NONE;
         }
-        SnapshotStore store =
-                SnapshotStore.openForRestore(settings.snapshot().location().orElseThrow(), settings);
+        SnapshotStore store = SnapshotStore.openWithTimeLimit(settings);
         var own = new OwnServer(observer.agents(), expectedNode(), assignment.server(), CommandRunner.real());
         return new RestoreWatch(new RestoreContext(
                 settings.snapshot(),

@@ -313,6 +313,25 @@ final class RestoreConsulIT extends WithSnapshots {
         LocalCluster.until(server::logTail, () -> !cluster.ec2().groupWaitsFor(instance(2)));
     }
 
+    /// A call on a mount that was detached may never end, although the new mount answers.
+    @Test
+    @Tag("slow")
+    void restoresOnceAStoreThatHungIsMountedAgain() throws IOException {
+        prepare("");
+        lose(formWithSnapshot(), "terminate");
+        Path away = Files.move(store(), directory.resolve("away"));
+        Command.of("mkfifo", store()).run().exits(0);
+        LocalAgent server = startServer(2);
+        server.awaitLog("restore blocked");
+        String screen = cluster.ask(server, "doctor").stdout();
+        assertTrue(screen.contains("restore blocked"), screen);
+
+        Files.move(store(), directory.resolve("detached"));
+        Files.move(away, store());
+
+        LocalCluster.until(server::logTail, () -> has(server, "old"));
+    }
+
     /// Release 0.12.0 left that key, and no cluster id, in an empty cluster whose restore was waiting.
     @Test
     @Tag("slow")

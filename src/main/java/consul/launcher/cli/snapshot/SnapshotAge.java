@@ -33,7 +33,7 @@ public record SnapshotAge(ProtectionSetup agent, Path data, Instant now) {
             return Optional.empty();
         }
         try {
-            return Optional.of(observe(SnapshotStore.open(settings).list(), settings));
+            return Optional.of(observe(SnapshotStore.openWithTimeLimit(settings).list(), settings));
         } catch (SnapshotException e) {
             return Optional.of(SNAPSHOT_ROUND.fails(String.valueOf(e.getMessage())));
         }

@@ -40,8 +40,9 @@ public interface SnapshotStore {
         };
     }
 
-    /// A store that fails instead of hanging. A lost cluster has no leader meanwhile, and must get to say why.
-    static SnapshotStore openForRestore(Location location, Settings settings) {
+    /// A store that fails instead of hanging, for those who must say why a cluster has no leader.
+    static SnapshotStore openWithTimeLimit(Settings settings) {
+        Location location = settings.snapshot().location().orElseThrow();
         return switch (location) {
             case Location.Directory(Path path) -> new StallLimitedStore(path);
             case Location.Bucket bucket -> new S3SnapshotStore(bucket, settings, (_, _) -> {});

@@ -11,28 +11,30 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /// A [FileSnapshotStore] that fails where that would hang, as on an EFS that doesn't answer.
 ///
-/// No call begins while one that was given up still hangs, so a late write can't replace a newer one. For one thread.
+/// No write begins while an earlier one hangs, so a late write can't replace a newer one. A call on a mount that was
+/// replaced may never end, so other calls are tried again. Each may leave a thread behind, so the pauses double.
+/// For one thread.
 final class StallLimitedStore implements SnapshotStore {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    private interface Call<T> {
-        T make() throws SnapshotException;
-    }
-
-    private interface Action {
-        void run() throws SnapshotException;
+    private interface Call {
+        void make() throws SnapshotException;
     }
 
     private final SnapshotStore store;
     private final Path directory;
     private final Duration limit;
 
-    private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> lastCall = CompletableFuture.completedFuture(true);
+    private CompletableFuture<?> lastWrite = lastCall;
+    private Duration pause;
+    private Deadline nextTry = new Deadline(Duration.ZERO);
 
     StallLimitedStore(Path directory) {
         this(directory, LIMIT);
@@ -43,6 +45,7 @@ final class StallLimitedStore implements SnapshotStore {
         this.store = new FileSnapshotStore(directory);
         this.directory = directory;
         this.limit = limit;
+        this.pause = limit;
     }
 
     @Override
@@ -52,7 +55,7 @@ final class StallLimitedStore implements SnapshotStore {
             visited.incrementAndGet();
             return visitor.visit(name, size);
         };
-        run(() -> store.visitFiles(counting), visited::get);
+        await(begin(() -> store.visitFiles(counting)), visited::get);
     }
 
     /// Has no limit, since its progress can't be seen.
@@ -63,55 +66,61 @@ final class StallLimitedStore implements SnapshotStore {
 
     @Override
     public void copy(String name, Path to) throws SnapshotException {
-        run(() -> store.copy(name, to), to.toFile()::length);
+        await(begin(() -> store.copy(name, to)), to.toFile()::length);
     }
 
     @Override
     public void delete(String name) throws SnapshotException {
-        run(() -> store.delete(name), () -> 0);
+        write(() -> store.delete(name));
     }
 
     @Override
     public Optional<String> readText(String name) throws SnapshotException {
-        return call(() -> store.readText(name), () -> 0);
+        var text = new AtomicReference<String>();
+        await(begin(() -> store.readText(name).ifPresent(text::set)), () -> 0);
+        return Optional.ofNullable(text.get());
     }
 
     @Override
     public void writeText(String name, String text) throws SnapshotException {
-        run(() -> store.writeText(name, text), () -> 0);
+        write(() -> store.writeText(name, text));
     }
 
-    private void run(Action action, LongSupplier progress) throws SnapshotException {
-        Call<Boolean> withResult = () -> {
-            action.run();
-            return true;
-        };
-        var _ = call(withResult, progress);
+    private void write(Call call) throws SnapshotException {
+        if (!lastWrite.isDone()) {
+            throw new SnapshotException("a write to " + directory
+                    + " hangs: check its mount and its file server. If those work, restart" + " this server");
+        }
+        lastWrite = begin(call);
+        await(lastWrite, () -> 0);
     }
 
-    /// @param progress changes for as long as the call gets on
-    private <T> T call(Call<T> call, LongSupplier progress) throws SnapshotException {
-        if (!last.isDone()) {
+    private CompletableFuture<?> begin(Call call) throws SnapshotException {
+        if (!lastCall.isDone() && !nextTry.hasPassed()) {
             throw stalled();
         }
-        CompletableFuture<T> result = Deadline.inBackground(() -> {
+        lastCall = Deadline.inBackground(() -> {
             try {
-                return call.make();
+                call.make();
+                return true;
             } catch (SnapshotException e) {
                 throw new CompletionException(e);
             }
         });
-        last = result;
-        return await(result, progress);
+        return lastCall;
     }
 
-    private <T> T await(CompletableFuture<T> result, LongSupplier progress) throws SnapshotException {
+    /// @param progress changes for as long as the call gets on
+    private void await(CompletableFuture<?> call, LongSupplier progress) throws SnapshotException {
         while (true) {
             long before = progress.getAsLong();
             try {
-                return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                call.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                return;
             } catch (TimeoutException e) {
                 if (progress.getAsLong() == before) {
+                    nextTry = new Deadline(pause);
+                    pause = pause.multipliedBy(2);
                     throw stalled();
                 }
             } catch (ExecutionException e) {

@@ -1,7 +1,6 @@
 package consul.launcher.operator.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +26,7 @@ final class StallLimitedStoreTest {
 
     /// The read of a pipe without a writer hangs, as does that of a file on an EFS that doesn't answer.
     @Test
-    void givesUpOnACallThatHangsAndBeginsNoOtherUntilThatHasEnded() throws IOException {
+    void givesUpOnACallThatHangsAndTriesAgainAfterAPause() throws IOException {
         Path pipe = directory.resolve("cluster");
         Command.of("mkfifo", pipe).run().exits(0);
         Files.writeString(directory.resolve("other"), "text");
@@ -35,12 +34,11 @@ final class StallLimitedStoreTest {
 
         String said = assertThrows(SnapshotException.class, () -> store.readText("cluster"))
                 .getMessage();
-        assertThrows(SnapshotException.class, () -> store.writeText("note", "text"));
 
         assertTrue(said.startsWith(directory + " hasn't answered for 2 s"), said);
-        Files.writeString(pipe, "late");
-        Eventually.until("the store's return", () -> read(store, "other").isPresent());
-        assertFalse(Files.exists(directory.resolve("note")));
+        assertThrows(SnapshotException.class, () -> store.readText("other"));
+        Eventually.until("another try", () -> read(store, "other").isPresent());
+        Files.writeString(pipe, "the end of the hanging call");
     }
 
     @Test
