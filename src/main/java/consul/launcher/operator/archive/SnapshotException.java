@@ -8,16 +8,23 @@ public final class SnapshotException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final String line;
+    private final String kind;
     private final boolean damaged;
 
-    private SnapshotException(String message, boolean damaged) {
+    private SnapshotException(String message, String kind, boolean damaged) {
         super(message);
         this.line = message;
+        this.kind = kind;
         this.damaged = damaged;
     }
 
     public SnapshotException(String message) {
-        this(message, false);
+        this(message, message);
+    }
+
+    /// @param kind see [#kind()]
+    public SnapshotException(String message, String kind) {
+        this(message, kind, false);
     }
 
     /// For a damaged file that the launcher keeps in a store beside the snapshots.
@@ -28,13 +35,18 @@ public final class SnapshotException extends IOException {
     }
 
     public static SnapshotException damaged(String message) {
-        return new SnapshotException(message, true);
+        return new SnapshotException(message, message, true);
     }
 
     /// Overridden to declare that the message is never null.
     @Override
     public String getMessage() {
         return line;
+    }
+
+    /// The same for all requests that fail in the same way, whatever request ids or temporary files the message names.
+    public String kind() {
+        return kind;
     }
 
     /// Whether the snapshot is damaged while the store works, so that another snapshot is worth trying.

@@ -1,6 +1,10 @@
 package consul.launcher.operator.restore;
 
+import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Obstacle;
+import java.io.IOException;
+import java.util.List;
 
 /// Why a new cluster has no leader although a bootstrap would be allowed, and what the user can do next.
 ///
@@ -102,5 +106,12 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
 
     private RestoreObstacle(String what, String nextStep) {
         this(what, nextStep, false);
+    }
+
+    /// This obstacle, with the error's kind as its subject, and the error's message as its detail.
+    Decision.Blocked<?> because(IOException error) {
+        String message = String.valueOf(error.getMessage());
+        String kind = error instanceof SnapshotException failure ? failure.kind() : message;
+        return new Decision.Blocked<>(this, List.of(kind), message);
     }
 }

@@ -12,6 +12,7 @@ import consul.launcher.operator.task.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,7 +22,7 @@ final class RestoreReporter {
     /// How long the other servers may take for their part before a person is asked.
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /// The obstacles whose detail is an error's message.
+    /// The obstacles that come [of an error](RestoreObstacle#because).
     private static final Set<Obstacle> ERRORS = Set.of(RestoreObstacle.UNREADABLE, RestoreObstacle.FAILED);
 
     private final RestoreContext context;
@@ -29,7 +30,7 @@ final class RestoreReporter {
 
     private Optional<SnapshotName> announced = Optional.empty();
     private Instant quietUntil = Instant.MIN;
-    private String loggedError = "";
+    private List<String> loggedError = List.of();
     private Instant nextErrorAt = Instant.MIN;
 
     RestoreReporter(RestoreContext context) {
@@ -89,11 +90,11 @@ final class RestoreReporter {
             return;
         }
         Instant now = context.clock().instant();
-        if (!blocked.detail().equals(loggedError) && !now.isBefore(nextErrorAt)) {
-            loggedError = blocked.detail();
+        if (!blocked.subjects().equals(loggedError) && !now.isBefore(nextErrorAt)) {
+            loggedError = blocked.subjects();
             nextErrorAt = now.plus(PATIENCE);
         }
-        step.warn(loggedError, blocked.line("restore"));
+        step.warn(loggedError.toString(), blocked.line("restore"));
     }
 
     void restored(SnapshotName name, Server self) throws IOException {

@@ -44,7 +44,7 @@ public final class RestoreWatch implements Restorer {
     private final RestorePace pace;
 
     private @Nullable StoreContent store;
-    private String storeFailure = "";
+    private IOException storeFailure = new IOException("it wasn't read yet");
     private Set<String> wantedInstances = Set.of();
     private Set<String> askedInstances = Set.of();
     private @Nullable BootstrapFindings findings;
@@ -69,7 +69,7 @@ public final class RestoreWatch implements Restorer {
             instances.addAll(store.ownersServers());
         } catch (SnapshotException e) {
             store = null;
-            storeFailure = e.getMessage();
+            storeFailure = e;
         }
         if (follower != null) {
             follower.namedServers().forEach(server -> instances.add(server.instance()));
@@ -84,7 +84,11 @@ public final class RestoreWatch implements Restorer {
         askedInstances = wantedInstances;
         foundAt = now();
         if (store == null && !latest.hasCluster() && latest.permit().isEmpty()) {
-            context.log().warnOnce(STORE, STORE, "no leader is elected until the store can be read: " + storeFailure);
+            context.log()
+                    .warnOnce(
+                            STORE,
+                            STORE,
+                            "no leader is elected until the store can be read: " + storeFailure.getMessage());
         }
         if (hasNothingToRestore()) {
             return Verdict.NOTHING_TO_RESTORE;
@@ -108,7 +112,7 @@ public final class RestoreWatch implements Restorer {
                 var _ = advance(findings, step);
             }
         } catch (IOException e) {
-            report(failure(e), step);
+            report(RestoreObstacle.FAILED.because(e), step);
         }
     }
 
@@ -161,7 +165,7 @@ public final class RestoreWatch implements Restorer {
         try {
             obstacle = follower == null ? begin(latest) : goOn(follower, latest);
         } catch (IOException e) {
-            obstacle = Optional.of(failure(e));
+            obstacle = Optional.of(RestoreObstacle.FAILED.because(e));
         }
         pace.beginPause();
 
@@ -240,7 +244,7 @@ public final class RestoreWatch implements Restorer {
 
     private Optional<Decision.Blocked<?>> checkStore(BootstrapFindings latest) throws IOException {
         if (store == null) {
-            return Optional.of(new Decision.Blocked<>(RestoreObstacle.UNREADABLE, List.of(), storeFailure));
+            return Optional.of(RestoreObstacle.UNREADABLE.because(storeFailure));
         }
         return store.checkOwner(context, self(latest).server(), latest);
     }
@@ -270,10 +274,6 @@ public final class RestoreWatch implements Restorer {
         }
         int blank = Collections.frequency(findings.probes().values(), PeerProbe.NO_PEERS);
         return findings.facts().self().isPresent() || Math.max(1, blank) >= context.servers();
-    }
-
-    private static Decision.Blocked<?> failure(IOException cause) {
-        return new Decision.Blocked<>(RestoreObstacle.FAILED, List.of(), String.valueOf(cause.getMessage()));
     }
 
     private Instant now() {

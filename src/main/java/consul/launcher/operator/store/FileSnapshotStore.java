@@ -161,8 +161,8 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
 
     private SnapshotException failure(String action, Path file, IOException error) {
         String remedy = ResourceLimits.describe(error).orElseGet(this::remedy);
-        return new SnapshotException(
-                "can't " + action + " " + file + " (" + FileErrors.describe(error) + "): " + remedy);
+        String fault = file + " (" + FileErrors.describe(error) + "): " + remedy;
+        return new SnapshotException("can't " + action + " " + fault, fault);
     }
 
     private String remedy() {

@@ -91,8 +91,10 @@ final class S3SnapshotStore implements SnapshotStore {
     private SnapshotException writeFailure(String name, AwsException cause) {
         SnapshotException failure = failure("write " + place + name, cause);
         if (cause.failure.kind() == AwsFailure.Kind.DENIED && place.encryption().isEmpty()) {
-            return new SnapshotException(failure.getMessage()
-                    + "; if the bucket's policy wants encrypted uploads, add ?sse=aws:kms to CONSUL_SNAPSHOT_URL");
+            return new SnapshotException(
+                    failure.getMessage()
+                            + "; if the bucket's policy wants encrypted uploads, add ?sse=aws:kms to CONSUL_SNAPSHOT_URL",
+                    failure.kind());
         }
         return failure;
     }
@@ -102,6 +104,6 @@ final class S3SnapshotStore implements SnapshotStore {
         if (cause.code.equals("NoSuchBucket")) {
             message += ": create the bucket, or correct CONSUL_SNAPSHOT_URL";
         }
-        return new SnapshotException(message);
+        return new SnapshotException(message, cause.failure.detail());
     }
 }

@@ -1,6 +1,7 @@
 package consul.launcher.operator.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -108,6 +109,20 @@ final class S3SnapshotStoreTest {
         String message = message(store("s3://bucket")::list);
         assertTrue(message.contains("more than 50000 XML tags"), message);
         assertEquals(1, server.count());
+    }
+
+    @Test
+    void givesTwoDenialsOneKindAlthoughTheirRequestIdsDiffer() throws Exception {
+        SnapshotStore store = store("s3://bucket");
+        String denial = "<Error><Code>AccessDenied</Code><RequestId>%s</RequestId></Error>";
+
+        server.answers(403, denial.formatted("FIRST"));
+        SnapshotException first = assertThrows(SnapshotException.class, store::list);
+        server.answers(403, denial.formatted("SECOND"));
+        SnapshotException second = assertThrows(SnapshotException.class, store::list);
+
+        assertNotEquals(first.getMessage(), second.getMessage());
+        assertEquals(first.kind(), second.kind());
     }
 
     @Test
