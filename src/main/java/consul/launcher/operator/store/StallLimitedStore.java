@@ -37,12 +37,12 @@ final class StallLimitedStore implements SnapshotStore {
     private Deadline nextTry = new Deadline(Duration.ZERO);
 
     StallLimitedStore(Path directory) {
-        this(directory, LIMIT);
+        this(new FileSnapshotStore(directory), directory, LIMIT);
     }
 
     /// @param limit for how long a call may make no progress
-    StallLimitedStore(Path directory, Duration limit) {
-        this.store = new FileSnapshotStore(directory);
+    StallLimitedStore(SnapshotStore store, Path directory, Duration limit) {
+        this.store = store;
         this.directory = directory;
         this.limit = limit;
         this.pause = limit;
@@ -88,16 +88,19 @@ final class StallLimitedStore implements SnapshotStore {
 
     private void write(Call call) throws SnapshotException {
         if (!lastWrite.isDone()) {
-            throw new SnapshotException("a write to " + directory
-                    + " hangs: check its mount and its file server. If those work, restart" + " this server");
+            throw new SnapshotException("a write to " + directory + " hangs: check its mount and its file server."
+                    + " If those work, restart this server");
         }
         lastWrite = begin(call);
         await(lastWrite, () -> 0);
     }
 
     private CompletableFuture<?> begin(Call call) throws SnapshotException {
-        if (!lastCall.isDone() && !nextTry.hasPassed()) {
-            throw stalled();
+        if (!lastCall.isDone()) {
+            if (!nextTry.hasPassed()) {
+                throw stalled();
+            }
+            pause = pause.multipliedBy(2);
         }
         lastCall = Deadline.inBackground(() -> {
             try {
@@ -120,7 +123,6 @@ final class StallLimitedStore implements SnapshotStore {
             } catch (TimeoutException e) {
                 if (progress.getAsLong() == before) {
                     nextTry = new Deadline(pause);
-                    pause = pause.multipliedBy(2);
                     throw stalled();
                 }
             } catch (ExecutionException e) {
