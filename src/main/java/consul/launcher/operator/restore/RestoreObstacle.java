@@ -53,8 +53,8 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
 
     static final RestoreObstacle EARLIER_CLUSTER = new RestoreObstacle(
             "an instance may still hold newer data than the snapshots: no answer from {}",
-            "with TAG_KEY, TAG_VALUE and answers from EC2 and each tagged instance, this goes on by itself. If all"
-                    + " servers are lost, " + BY_HAND + "; " + EMPTY);
+            "let EC2 and each tagged instance answer, which needs TAG_KEY and TAG_VALUE. If all servers are lost, "
+                    + BY_HAND + "; " + EMPTY);
 
     static final RestoreObstacle ADVICE = new RestoreObstacle(
             "CONSUL_SNAPSHOT_RESTORE=advise, and the store has the snapshots of a lost cluster",

@@ -35,10 +35,8 @@ record RestorePolicy(
 
     /// @param found empty if no snapshot could be verified
     Decision<RestoreOrder> decide(Optional<Candidate> found) {
-        Optional<Decision<RestoreOrder>> objection = checkDatacenter()
-                .or(this::checkEarlierCluster)
-                .or(this::checkUnknownOwner)
-                .or(this::checkJoined);
+        Optional<Decision<RestoreOrder>> objection =
+                checkDatacenter().or(this::checkEarlierCluster).or(this::checkJoined);
         if (objection.isPresent()) {
             return objection.get();
         }
@@ -51,6 +49,7 @@ record RestorePolicy(
                 .or(() ->
                         ifAny(RestoreObstacle.FORMER_TOKENS, candidate.content().changedSecrets()))
                 .or(() -> checkIndex(candidate))
+                .or(this::checkUnknownOwner)
                 .orElseGet(() -> restoreOrAdvise(candidate));
     }
 
@@ -68,7 +67,8 @@ record RestorePolicy(
         return ifAny(RestoreObstacle.EARLIER_CLUSTER, permit.unknown());
     }
 
-    /// Without a recorded tag, any number of new clusters would each take the snapshots for their own.
+    /// Without a recorded tag, any number of new clusters would each take the snapshots for their own. Checked last,
+    /// since it never passes, and whoever restores by hand must hear of the other obstacles.
     private Optional<Decision<RestoreOrder>> checkUnknownOwner() {
         return store.owner().filter(StoreOwner::hasTag).isPresent()
                 ? Optional.empty()

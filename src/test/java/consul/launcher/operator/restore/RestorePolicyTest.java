@@ -93,6 +93,14 @@ final class RestorePolicyTest {
     }
 
     @Test
+    void namesFormerTokensAlsoAtAStoreWithoutAnOwner() {
+        hasOwner = false;
+        changedSecrets = List.of("CONSUL_ACL_MANAGEMENT_TOKEN");
+
+        assertTrue(assertBlockedBy(RestoreObstacle.FORMER_TOKENS).contains("CONSUL_ACL_MANAGEMENT_TOKEN"));
+    }
+
+    @Test
     void restoresNothingOfAClusterThatHadNoTag() {
         ownersScope = Set.of("region:eu-west-1");
 

@@ -181,20 +181,13 @@ public final class SnapshotDrill implements AutoCloseable {
         Stage.require(!Stage.knowLeader(one), "no rival has a leader while the store's owner lives");
         terminateAll();
         stage.faults().letPass(RESTORE.multipliedBy(2));
-        Stage.require(!Stage.knowLeader(one) || !Stage.knowLeader(other), "at most one rival has a leader");
-        for (List<LocalAgent> rival : List.of(one, other)) {
-            Stage.require(!Stage.knowLeader(rival) || hasRestored(rival), "a rival without the data has no leader");
-        }
+        Stage.require(!Stage.knowLeader(one) && !Stage.knowLeader(other), "neither rival has a leader");
     }
 
     /// As in a store of format 8, where nothing says which of the two is the owner's successor.
     private void forgetOwnersScope() {
         Path owner = store.resolve("cluster");
         io(() -> Files.writeString(owner, Files.readString(owner).replaceAll("(?m)^scope=.*\n", "")));
-    }
-
-    private static boolean hasRestored(List<LocalAgent> cluster) {
-        return cluster.stream().anyMatch(agent -> agent.log().contains("launcher: restoring "));
     }
 
     /// Returns how many acknowledged writes the newest snapshot has at least.
