@@ -65,7 +65,7 @@ public enum Scenario {
     STORE_DOWN("all are lost while the store is down: no leader until it is back"),
     TORN_SNAPSHOT("all are lost, and half of the newest snapshot is missing: the new cluster gets the next older one"),
     FOREIGN_SNAPSHOT("new servers of another datacenter find the snapshots: nothing is restored"),
-    SHARED_STORE("two new clusters have the store of a lost one: at most one gets its snapshots"),
+    SHARED_STORE("two new clusters have the store of a lost one, which records no tag: neither restores"),
     RESTORED_LOCKS_PLAIN("as restored-locks, without ACLs and TLS, so that Patroni reaches the new servers at once"),
     SECURE("a new cluster with ACLs and TLS: the leader creates the tokens, and strangers are refused"),
     SECURE_REFRESH("with ACLs and TLS, the autoscaling group replaces 3 servers"),
