@@ -1,12 +1,10 @@
 package consul.launcher.common.settings;
 
-import consul.launcher.common.log.SecretMasker;
 import consul.launcher.common.text.WordSplitter;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Reading;
 import consul.launcher.common.variable.Variable;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +14,9 @@ import java.util.stream.Stream;
 /// Reads `CONSUL_RETRY_JOIN`: addresses, or `provider=…` strings in quotes, separated by white space or commas,
 /// each with or without `-retry-join` in front. Consul accepts any text here, and then logs for ever that it can't
 /// resolve it.
+///
+/// Wrong quotes can turn a part of a password into a word of its own. So one mistake refuses the whole variable, and
+/// the message gives only the word's position.
 final class RetryJoinParser {
 
     private static final Set<String> JOIN_FLAGS = Set.of("-retry-join", "--retry-join", "-join", "--join");
@@ -25,36 +26,31 @@ final class RetryJoinParser {
     /// address is no port.
     private static final Pattern OTHER_PORT = Pattern.compile("([^:=]*|\\[.*]):(8300|8500)");
 
-    private final Variable<?> source;
-    private final List<String> entries = new ArrayList<>();
-    private final List<Problem> problems = new ArrayList<>();
+    /// A word whose first quote neither begins it nor follows an `=`, such as the last word of `'a password='b c''`.
+    private static final Pattern INNER_QUOTE = Pattern.compile("(?s)[^'\"]++(?<!=)['\"].*");
 
-    private RetryJoinParser(Variable<?> source) {
+    private final Variable<?> source;
+    private final List<String> words;
+    private final List<String> wordsWithQuotes;
+    private final boolean hasProvider;
+    private final List<String> entries = new ArrayList<>();
+
+    private int position;
+
+    private RetryJoinParser(Variable<?> source, String text) {
         this.source = source;
+        this.words = WordSplitter.splitList(text);
+        this.wordsWithQuotes = WordSplitter.splitListKeepingQuotes(text);
+        this.hasProvider = isProvider(text);
     }
 
-    /// The usable entries, and a problem for each of the others.
+    /// All entries, or else the first mistake.
     static Reading<List<String>> parse(Variable<?> source, String text) {
-        Iterator<String> words;
         try {
-            // No comma may cut a password, as one could if an @ is outside quotes, or a quote is inside a word.
-            boolean hasLogin = text.contains("://") && text.contains("@");
-            String emptied = text.replaceAll("\"(?:\\\\.|[^\"])*+\"?|'[^']*'?", "'");
-            boolean mayBeCut = hasLogin && emptied.matches("(?s).*(@|'[^\\s,]|[^\\s,=]').*");
-            words = (mayBeCut ? WordSplitter.split(text) : WordSplitter.splitList(text)).iterator();
+            return new RetryJoinParser(source, text).read();
         } catch (IllegalArgumentException e) {
             return Reading.refused(source.problem("can't be split into words: " + e.getMessage()));
         }
-        RetryJoinParser parser = new RetryJoinParser(source);
-        while (words.hasNext()) {
-            String word = words.next();
-            if (word.startsWith("-")) {
-                parser.readFlag(word, words);
-            } else {
-                parser.readEntry(word);
-            }
-        }
-        return new Reading<>(Optional.of(List.copyOf(parser.entries)), parser.problems);
     }
 
     static List<String> warnings(List<String> entries) {
@@ -68,53 +64,75 @@ final class RetryJoinParser {
         return warnings;
     }
 
-    private void readFlag(String word, Iterator<String> rest) {
+    private Reading<List<String>> read() {
+        for (position = 0; position < words.size(); position++) {
+            String word = words.get(position);
+            Optional<Problem> mistake = word.startsWith("-") ? readFlag(word) : readEntry(word);
+            if (mistake.isPresent()) {
+                return Reading.refused(mistake.get());
+            }
+        }
+        return new Reading<>(Optional.of(List.copyOf(entries)), List.of());
+    }
+
+    private Optional<Problem> readFlag(String word) {
         String[] nameAndValue = word.split("=", 2);
-        String name = nameAndValue[0];
-        boolean includesValue = nameAndValue.length == 2;
-        if (!includesValue && !rest.hasNext()) {
-            refuse("has the flag '" + name + "' with nothing to join behind it", FLAG_REMEDY);
-        } else if (!JOIN_FLAGS.contains(name)) {
-            refuse("has the flag '" + name + "'", FLAG_REMEDY);
-        } else if (includesValue) {
-            readEntry(nameAndValue[1]);
-        } else {
-            readEntry(rest.next());
+        if (!JOIN_FLAGS.contains(nameAndValue[0])) {
+            return mistake("has a flag other than -retry-join in word %d", FLAG_REMEDY);
         }
+        if (nameAndValue.length == 2) {
+            return readEntry(nameAndValue[1]);
+        }
+        if (position == words.size() - 1) {
+            return mistake("has a flag with nothing to join behind it in word %d", FLAG_REMEDY);
+        }
+        position++;
+        return readEntry(words.get(position));
     }
 
-    private void readEntry(String entry) {
-        if (entry.isBlank()) {
-            refuse("has an empty entry", "remove the quotes with nothing in them");
-        } else if (isTemplateOrProvider(entry)) {
+    private Optional<Problem> readEntry(String entry) {
+        if (isProvider(entry)) {
             entries.add(entry);
-        } else if (entry.matches("(?s)[^=]*://.*")) {
-            refuse(
-                    "has the URL '" + SecretMasker.url(entry) + "', but agents join by gossip",
-                    "give host or host:8301");
-        } else if (entry.contains("=")) {
-            // The value may be a secret key, so only its name is shown.
-            String key = SecretMasker.url(entry.substring(0, entry.indexOf('=')));
-            refuse(
-                    "has '" + key + "=…' as an entry of its own",
-                    "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\"");
-        } else if (entry.contains(";") || entry.contains("(")) {
-            refuse(
-                    "has '" + SecretMasker.url(entry) + "' as one address",
-                    "give bare addresses, separated by spaces or commas");
-        } else {
-            // Quotes may have joined several addresses.
-            Stream.of(entry.split("[\\s,]+"))
-                    .filter(address -> !address.isEmpty())
-                    .forEach(entries::add);
+            return Optional.empty();
         }
+        if (entry.matches("(?s)[^=]*(://|@).*")) {
+            return mistake("has a URL or a login in word %d, but agents join by gossip", "give host or host:8301");
+        }
+        if (entry.contains("{{")) {
+            entries.add(entry);
+            return Optional.empty();
+        }
+        return readAddresses(entry);
     }
 
-    private static boolean isTemplateOrProvider(String entry) {
-        return entry.contains("{{") || entry.contains("provider=") || entry.contains("\"provider\"");
+    private Optional<Problem> readAddresses(String entry) {
+        if (entry.isBlank()) {
+            return mistake("has an empty entry in word %d", "remove the quotes with nothing in them");
+        }
+        if (hasProvider && INNER_QUOTE.matcher(wordsWithQuotes.get(position)).matches()) {
+            return mistake(
+                    "has a quote inside word %d",
+                    "put each provider string in single quotes, and a value within it in double quotes");
+        }
+        if (entry.contains("=")) {
+            return mistake(
+                    "has KEY=VALUE as an entry of its own in word %d",
+                    "put the whole provider string in quotes: \"provider=aws tag_key=… tag_value=…\"");
+        }
+        if (entry.contains(";") || entry.contains("(")) {
+            return mistake("has ; or ( in word %d", "give bare addresses, separated by spaces or commas");
+        }
+        // Quotes may have joined several addresses.
+        Stream.of(entry.split("[\\s,]+")).filter(address -> !address.isEmpty()).forEach(entries::add);
+        return Optional.empty();
     }
 
-    private void refuse(String fault, String remedy) {
-        problems.add(source.problem(fault, remedy));
+    private static boolean isProvider(String entry) {
+        return entry.contains("provider=") || entry.contains("\"provider\"");
+    }
+
+    /// @param fault with `%d` for the number of the current word
+    private Optional<Problem> mistake(String fault, String remedy) {
+        return Optional.of(source.problem(fault.replace("%d", Integer.toString(position + 1)), remedy));
     }
 }

@@ -2,6 +2,7 @@ package consul.launcher.common.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Splits a variable's text into words: at white space, but never inside quotes or inside a go-sockaddr template.
 /// Nothing is expanded: no globs, no variables.
@@ -23,12 +24,17 @@ public final class WordSplitter {
     ///
     /// @throws IllegalArgumentException if a quote or a template is not closed; the message says which
     public static List<String> split(String text) {
-        return new WordSplitter(text, WHITE_SPACE).readWords();
+        return new WordSplitter(text, WHITE_SPACE).readWords(WordSplitter::readWord);
     }
 
     /// As [#split], and commas separate too.
     public static List<String> splitList(String text) {
-        return new WordSplitter(text, WHITE_SPACE + ",").readWords();
+        return new WordSplitter(text, WHITE_SPACE + ",").readWords(WordSplitter::readWord);
+    }
+
+    /// The same words as those of [#splitList], as they are written.
+    public static List<String> splitListKeepingQuotes(String text) {
+        return new WordSplitter(text, WHITE_SPACE + ",").readWords(WordSplitter::readVerbatim);
     }
 
     /// The text without its comments, which go from a word that begins with `#` to the end of the line.
@@ -60,13 +66,13 @@ public final class WordSplitter {
         return text.substring(start, position);
     }
 
-    private List<String> readWords() {
+    private List<String> readWords(Function<WordSplitter, String> reader) {
         List<String> words = new ArrayList<>();
         while (position < text.length()) {
             if (isAtSeparator()) {
                 position++;
             } else {
-                words.add(readWord());
+                words.add(reader.apply(this));
             }
         }
         return words;

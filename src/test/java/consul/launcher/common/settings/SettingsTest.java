@@ -189,13 +189,13 @@ final class SettingsTest {
             TAG_KEY=role | TAG_KEY is set without TAG_VALUE: set both to the tag that the cluster's instances share, or none
             TAG_VALUE=consul;TAG_KEY= | TAG_VALUE is set without TAG_KEY: set both to the tag that the cluster's instances share, or none
             TAG_KEY=role;TAG_VALUE=con~sul | TAG_VALUE has a control character at position 4, which no EC2 tag can have: remove it
-            CONSUL_RETRY_JOIN=list(a) | CONSUL_RETRY_JOIN has 'list(a)' as one address: give bare addresses, separated by spaces or commas
-            CONSUL_RETRY_JOIN=http://u:PW@a:8500 b | CONSUL_RETRY_JOIN has the URL 'http://***@a:8500', but agents join by gossip: give host or host:8301
-            CONSUL_RETRY_JOIN=a '' | CONSUL_RETRY_JOIN has an empty entry: remove the quotes with nothing in them
+            CONSUL_RETRY_JOIN=list(a) | CONSUL_RETRY_JOIN has ; or ( in word 1: give bare addresses, separated by spaces or commas
+            CONSUL_RETRY_JOIN=http://u:PW@a:8500 b | CONSUL_RETRY_JOIN has a URL or a login in word 1, but agents join by gossip: give host or host:8301
+            CONSUL_RETRY_JOIN=a '' | CONSUL_RETRY_JOIN has an empty entry in word 2: remove the quotes with nothing in them
             CONSUL_RETRY_JOIN=a 'b | CONSUL_RETRY_JOIN can't be split into words: the quote ' is not closed: give addresses, or provider=… strings in quotes, separated by spaces
-            CONSUL_RETRY_JOIN=-join-wan=a | CONSUL_RETRY_JOIN has the flag '-join-wan': give addresses without flags, and other flags as arguments
-            CONSUL_RETRY_JOIN=a -retry-join | CONSUL_RETRY_JOIN has the flag '-retry-join' with nothing to join behind it: give addresses without flags, and other flags as arguments
-            CONSUL_RETRY_JOIN=provider=aws secret_access_key=PW | CONSUL_RETRY_JOIN has 'secret_access_key=…' as an entry of its own: put the whole provider string in quotes: "provider=aws tag_key=… tag_value=…"
+            CONSUL_RETRY_JOIN=-join-wan=a | CONSUL_RETRY_JOIN has a flag other than -retry-join in word 1: give addresses without flags, and other flags as arguments
+            CONSUL_RETRY_JOIN=a -retry-join | CONSUL_RETRY_JOIN has a flag with nothing to join behind it in word 2: give addresses without flags, and other flags as arguments
+            CONSUL_RETRY_JOIN=provider=aws secret_access_key=PW | CONSUL_RETRY_JOIN has KEY=VALUE as an entry of its own in word 2: put the whole provider string in quotes: "provider=aws tag_key=… tag_value=…"
             TAG_KEY=a;TAG_VALUE=b;AWS_REGION=eu-west-1a | AWS_REGION is 'eu-west-1a': set it to a region such as eu-west-1; one that isn't AWS's own needs AWS_ENDPOINT_URL_EC2
             TAG_KEY=a;TAG_VALUE=b;AWS_DEFAULT_REGION=Ireland | AWS_DEFAULT_REGION is 'Ireland': set it to a region such as eu-west-1; one that isn't AWS's own needs AWS_ENDPOINT_URL_EC2
             AWS_EC2_METADATA_SERVICE_ENDPOINT=http://u:PW@h | AWS_EC2_METADATA_SERVICE_ENDPOINT is 'http://***@h': set it to a URL such as http://169.254.169.254, or unset it
@@ -255,7 +255,7 @@ final class SettingsTest {
                 "CONSUL_SERVER=y;CONSUL_UI=n;BOOTSTRAP_EXPECT=x;TAG_KEY=k;CONSUL_RETRY_JOIN=a=b c=d;"
                         + "CONSUL_METADATA=x;AWS_METADATA_SERVICE_TIMEOUT=x;CONSUL_QUORUM_RECOVERY=x;HTTP_PROXY=ftp://x");
 
-        assertEquals(6, settings.agent().problems().size(), settings::toString);
+        assertEquals(5, settings.agent().problems().size(), settings::toString);
         assertEquals(2, settings.problems(Part.METADATA).size());
         assertEquals(1, settings.problems(Part.RECOVERY).size());
         assertEquals(1, settings.problems(Part.PROXY).size());
@@ -274,6 +274,7 @@ final class SettingsTest {
             -join a -join=b:8301                         | [a, b:8301]
             '-retry-join=a' b:8301                       | [a, b:8301]
             -retry-join='provider=aws tag_key=a'         | [provider=aws tag_key=a]
+            "provider=aws tag_key="a" tag_value=b" c     | [provider=aws tag_key=a tag_value=b, c]
             ['provider=os url=http://h user=a@b', c]     | [provider=os url=http://h user=a@b, c]
             """)
     void splitsWhatToJoin(String text, String expected) {
@@ -294,13 +295,22 @@ final class SettingsTest {
                 "'provider=os auth_url=https://k/v3 user_name=bob@x password=',SECRET''",
                 "'provider=os auth_url=https://k/v3 user_name=bob@x password='first,SECRET' region=a',",
                 "http://u:{{x}}SECRET,more@c:8500",
-                "'provider=os auth_url='http://u:first,SECRET@c"
+                "'provider=os auth_url='http://u:first,SECRET@c",
+                "'provider=os user_name=bob password='first SECRET' region=a'",
+                "'provider=os user_name=bob password='first,SECRET''",
+                "'provider=os user_name=bob password='first SECRET more''",
+                "'provider=os user_name=bob password='first -SECRET''",
+                "'provider=os user_name=bob password='first SECRET(more''",
+                "'provider=os auth_url='http://u:first SECRET@c''",
+                "provider=os password=first SECRET=more",
+                "u:SECRET@c"
             })
-    void showsNoPasswordBesideACommaInWhatToJoin(String text) {
+    void refusesWhatToJoinWithoutShowingAPartOfAPassword(String text) {
         Settings settings = settings("CONSUL_RETRY_JOIN=" + text);
 
         assertFalse(lines(settings).toString().contains("SECRET"), lines(settings)::toString);
-        assertTrue(settings.agent().retryJoin().size() <= 1, "a URL was cut in two");
+        assertFalse(settings.agent().retryJoin().toString().contains("SECRET"), "it would be logged as an address");
+        assertEquals(1, lines(settings).size());
     }
 
     @ParameterizedTest
@@ -320,7 +330,7 @@ final class SettingsTest {
     void refusesAUrlToJoinBehindAProviderStringAndAComma() {
         Settings settings = settings("CONSUL_RETRY_JOIN='provider=aws tag_key=a',http://c:8500");
 
-        assertTrue(lines(settings).toString().contains("has the URL 'http://c:8500'"), lines(settings)::toString);
+        assertTrue(lines(settings).toString().contains("has a URL or a login in word 2"), lines(settings)::toString);
     }
 
     /// Docker's --env-file keeps quotes.
