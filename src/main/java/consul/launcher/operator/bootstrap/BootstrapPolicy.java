@@ -87,9 +87,10 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                         + " terminate it or take the tag off it. See \"The first bootstrap\" in "
                         + Docs.page("recovery.md"));
         static final Reason SURVIVOR = new Reason(
-                "{} may be a survivor with the data of an earlier cluster: it is older than most new servers of its"
-                        + " group, and doesn't answer. A first deployment onto new instances of a shared group waits"
-                        + " until its older tagged instances run an agent, or lose the tag",
+                "{} may be a survivor with the data of an earlier cluster: it is older than most servers' instances in"
+                        + " its group, and doesn't answer. In a shared group, any first deployment waits for the tagged"
+                        + " instances that were launched before most of the servers' instances, until they run an agent"
+                        + " or lose the tag",
                 "if it ran a server, start that server, or let it be reached from here; if it has no data, take the"
                         + " tag off it. A client there ends the wait only without TLS. See \"The first bootstrap\" in "
                         + Docs.page("recovery.md"));

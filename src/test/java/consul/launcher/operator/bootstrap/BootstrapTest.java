@@ -457,8 +457,8 @@ final class BootstrapTest {
         void saysWhatTheWaitCostsInASharedGroup() {
             it.poll(it.launcher(), 15);
 
-            assertSaid("A first deployment onto new instances of a shared group waits until its older tagged instances"
-                    + " run an agent, or lose the tag");
+            assertSaid("In a shared group, any first deployment waits for the tagged instances that were launched"
+                    + " before most of the servers' instances, until they run an agent or lose the tag");
         }
 
         @Test
