@@ -15,8 +15,18 @@ groups:
         annotations:
           runbook: no-tolerance
       # A server without a certificate shows 0. An expired certificate gives a negative number.
+      # Consul doesn't show a certificate's lifetime. After a renewal, which is a change but no decrease, the highest
+      # value stands for it.
       - alert: ConsulCertificate
-        expr: min(consul_agent_tls_cert_expiry{job="consul-servers"} != 0) < 30 * 24 * 3600
+        expr: |
+          min(consul_agent_tls_cert_expiry{job="consul-servers"} != 0) < 30 * 24 * 3600
+          unless (
+            min(consul_agent_tls_cert_expiry{job="consul-servers"} != 0)
+              > max(max_over_time(consul_agent_tls_cert_expiry{job="consul-servers"}[15d])) / 10
+            and
+            max(changes(consul_agent_tls_cert_expiry{job="consul-servers"}[15d])
+              - resets(consul_agent_tls_cert_expiry{job="consul-servers"}[15d])) > 0
+          )
         for: 3m
         annotations:
           runbook: certificate

@@ -41,11 +41,11 @@ locals {
       minutes    = 5
     }
     certificate = {
-      text       = "The Consul servers' certificate expires within 30 days"
-      metric     = "certificate_days"
-      statistic  = "Minimum"
-      comparison = "LessThanThreshold"
-      threshold  = 30
+      text       = "The Consul servers' certificate expires soon"
+      metric     = "certificate_overdue"
+      statistic  = "Maximum"
+      comparison = "GreaterThanOrEqualToThreshold"
+      threshold  = 1
       minutes    = 3
     }
     disk = {

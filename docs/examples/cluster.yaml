@@ -680,14 +680,14 @@ Resources:
       MetricTransformations:
         - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: snapshot_overdue, MetricValue: $.snapshot_overdue}
 
-  CertificateDaysMetric:
+  CertificateOverdueMetric:
     Type: AWS::Logs::MetricFilter
     Condition: HasAlarms
     Properties:
       LogGroupName: {Ref: Logs}
-      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.certificate_days > -100000 }'}
+      FilterPattern: {"Fn::Sub": '{ $.mark = "${AWS::StackId}" && $.certificate_overdue > -100000 }'}
       MetricTransformations:
-        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: certificate_days, MetricValue: $.certificate_days}
+        - {MetricNamespace: {"Fn::Sub": "Consul/${AWS::StackName}"}, MetricName: certificate_overdue, MetricValue: $.certificate_overdue}
 
   DiskPercentMetric:
     Type: AWS::Logs::MetricFilter
@@ -766,12 +766,12 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Condition: HasAlarms
     Properties:
-      AlarmDescription: "The Consul servers' certificate expires within 30 days. See docs/runbook.md#certificate of consul-launcher."
+      AlarmDescription: "The Consul servers' certificate expires soon. See docs/runbook.md#certificate of consul-launcher."
       Namespace: {"Fn::Sub": "Consul/${AWS::StackName}"}
-      MetricName: certificate_days
-      Statistic: Minimum
-      ComparisonOperator: LessThanThreshold
-      Threshold: 30
+      MetricName: certificate_overdue
+      Statistic: Maximum
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 1
       Period: 60
       EvaluationPeriods: 3
       TreatMissingData: notBreaching

@@ -71,6 +71,18 @@ tests:
       - eval_time: 5m
         alertname: ConsulCertificate
         exp_alerts: []
+  # A tool renews a certificate of three days, and then fails to.
+  - interval: 1m
+    input_series:
+      - series: consul_agent_tls_cert_expiry{job="consul-servers",instance="a"}
+        values: 86400 259200-60x9 20000-60x5
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: ConsulCertificate
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: ConsulCertificate
+        exp_alerts: [{exp_annotations: {runbook: certificate}}]
   # A server without a certificate shows 0, and one that can't read its certificate NaN.
   - interval: 1m
     input_series:

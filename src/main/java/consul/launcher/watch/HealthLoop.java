@@ -156,11 +156,11 @@ final class HealthLoop {
         }
     }
 
-    /// Warns when an expiry comes near, and when it passes. The start has logged what held then.
+    /// Warns when a renewal becomes overdue, and when the expiry passes. The start has logged what held then.
     private void warnOfExpiry(Instant before, Instant now) {
         agent.reporting()
                 .certificates()
-                .first()
+                .overdue(now)
                 .filter(end -> !end.problem(now).equals(end.problem(before)))
                 .flatMap(end -> end.problem(now))
                 .ifPresent(problem -> log.warn(problem.line()));

@@ -426,6 +426,14 @@ final class SecureSettingsTest {
         expiringIn(-1).isRefused().says("CONSUL_TLS_CERT expired");
     }
 
+    @ParameterizedTest
+    @CsvSource({"PT1H, P3D, false", "P2D, PT24H, false", "P3D, PT7H, true", "P65D, P25D, false", "P82D, P8D, true"})
+    void warnsOfAShortLivedCertificateOnlyInTheLastTenthOfItsLife(Duration age, Duration left, boolean warns) {
+        variables.putAll(ServerCertificate.of("server.dc1.consul", age, left).variables());
+
+        assertEquals(warns, plan().starts().messages().toString().contains("expires at"));
+    }
+
     private PlannedAgent expiringIn(int days) {
         variables.putAll(
                 ServerCertificate.of("server.dc1.consul", Duration.ofDays(days)).variables());

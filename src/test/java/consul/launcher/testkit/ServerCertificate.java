@@ -15,6 +15,11 @@ public record ServerCertificate(HeldCertificate authority, HeldCertificate own) 
 
     /// @param left negative for one that has expired
     public static ServerCertificate of(String name, Duration left) {
+        return of(name, Duration.ofMillis(YEAR), left);
+    }
+
+    /// @param age for how long it has been valid
+    public static ServerCertificate of(String name, Duration age, Duration left) {
         HeldCertificate authority = new HeldCertificate.Builder()
                 .certificateAuthority(0)
                 .validityInterval(-YEAR, YEAR)
@@ -22,7 +27,7 @@ public record ServerCertificate(HeldCertificate authority, HeldCertificate own) 
         HeldCertificate own = new HeldCertificate.Builder()
                 .signedBy(authority)
                 .addSubjectAlternativeName(name)
-                .validityInterval(-YEAR, left.toMillis())
+                .validityInterval(-age.toMillis(), left.toMillis())
                 .build();
         return new ServerCertificate(authority, own);
     }

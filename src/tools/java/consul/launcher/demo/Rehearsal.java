@@ -1,5 +1,6 @@
 package consul.launcher.demo;
 
+import consul.launcher.testkit.Authority;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;

@@ -30,8 +30,18 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
         static final Source NONE = new Source("", List.of());
     }
 
-    /// The one that expires first, among those of the open listeners and those by which the launcher asks the agent.
+    /// The one that expires first.
     public Optional<CertificateEnd> first() {
+        return all().findFirst();
+    }
+
+    /// The first to expire among those whose renewal is overdue. A short-lived one may expire earlier.
+    public Optional<CertificateEnd> overdue(Instant now) {
+        return all().filter(end -> end.isOverdue(now)).findFirst();
+    }
+
+    /// Those of the open listeners and those by which the launcher asks the agent, in the order of their expiry.
+    private Stream<CertificateEnd> all() {
         List<CertificateEnd> ends = new ArrayList<>(ofListener("internal_rpc"));
         if (configuration.port("https", 0) > 0) {
             ends.addAll(ofListener("https"));
@@ -44,7 +54,7 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
             ends.addAll(ends(
                     ofCli(Variables.CONSUL_CLIENT_CERT, "certificate"), ofCli(Variables.CONSUL_CACERT, "authority")));
         }
-        return ends.stream().min(Comparator.comparing(CertificateEnd::time));
+        return ends.stream().sorted(Comparator.comparing(CertificateEnd::time));
     }
 
     /// Whether an expiry keeps this agent from connecting to the servers.
@@ -106,11 +116,11 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
     }
 
     private static List<CertificateEnd> ends(Source chain, Source bundle) {
-        return Stream.of(
-                        CertificateEnd.ofChain(chain.certificates(), chain.name()),
-                        CertificateEnd.ofAuthority(chain.certificates(), bundle.certificates(), bundle.name()))
-                .flatMap(Optional::stream)
-                .toList();
+        Stream<CertificateEnd> ofLinks =
+                chain.certificates().stream().map(link -> CertificateEnd.of(link, chain.name()));
+        Optional<CertificateEnd> ofAuthority =
+                CertificateEnd.ofAuthority(chain.certificates(), bundle.certificates(), bundle.name());
+        return Stream.concat(ofLinks, ofAuthority.stream()).toList();
     }
 
     private Source ofCli(Variable<Path> variable, String kind) {

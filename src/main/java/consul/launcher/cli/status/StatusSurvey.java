@@ -38,6 +38,7 @@ import consul.launcher.watch.status.WriteProbe;
 import consul.launcher.watch.status.WriteResult;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -136,10 +137,9 @@ final class StatusSurvey {
     /// Which certificate expires soon or has expired, and which can't be read.
     List<String> certificateFaults() {
         CertificateExpiry certificates = setup.agent().certificates();
-        Optional<String> expiry = certificates
-                .first()
-                .flatMap(end -> end.problem(context.clock().instant()))
-                .map(Problem::what);
+        Instant now = context.clock().instant();
+        Optional<String> expiry =
+                certificates.overdue(now).flatMap(end -> end.problem(now)).map(Problem::what);
         Optional<String> unreadable =
                 certificates.unreadableVariable().map(name -> name + " is not readable as a certificate");
         return Stream.concat(expiry.stream(), unreadable.stream()).toList();

@@ -69,7 +69,7 @@ public record CertificateCheck(
     }
 
     private void checkDates(X509Certificate certificate, String source) {
-        var end = new CertificateEnd(end(certificate), source);
+        var end = CertificateEnd.of(certificate, source);
         if (end.hasPassed(now)) {
             end.problem(now).ifPresent(problems);
         } else if (start(certificate).isAfter(now.plus(CLOCK_SKEW))) {

@@ -6,21 +6,25 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// When a certificate expires.
+/// When a certificate expires, and from when on its renewal is overdue.
 ///
 /// @param source the variable or the file that holds it
-public record CertificateEnd(Instant time, String source) {
+public record CertificateEnd(Instant time, Instant overdueAt, String source) {
 
-    public static final int DAYS_OF_WARNING = 30;
+    private static final Duration LONGEST_WARNING = Duration.ofDays(30);
 
-    /// A chain expires with its first link.
-    public static Optional<CertificateEnd> ofChain(List<X509Certificate> chain, String source) {
-        return ends(chain).min(Comparator.naturalOrder()).map(time -> new CertificateEnd(time, source));
+    /// The renewal is overdue in the last tenth of a certificate's life, and at most 30 days before its end. Tools that
+    /// renew short-lived certificates do so earlier, usually after two thirds.
+    public static CertificateEnd of(X509Certificate certificate, String source) {
+        Instant end = certificate.getNotAfter().toInstant();
+        Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
+        Duration warning = Collections.min(List.of(life.abs().dividedBy(10), LONGEST_WARNING));
+        return new CertificateEnd(end, end.minus(warning), source);
     }
 
     /// During a rotation a bundle has several authorities. Of those that have issued the chain, or else of all, the one
@@ -30,9 +34,8 @@ public record CertificateEnd(Instant time, String source) {
         List<X509Certificate> issuing = bundle.stream()
                 .filter(each -> chain.stream().anyMatch(link -> hasSigned(each, link)))
                 .toList();
-        return ends(issuing.isEmpty() ? bundle : issuing)
-                .max(Comparator.naturalOrder())
-                .map(time -> new CertificateEnd(time, source));
+        List<X509Certificate> candidates = issuing.isEmpty() ? bundle : issuing;
+        return candidates.stream().map(each -> of(each, source)).max(Comparator.comparing(CertificateEnd::time));
     }
 
     /// A renewed authority may have the name or the key of the old one, so both are compared.
@@ -45,12 +48,13 @@ public record CertificateEnd(Instant time, String source) {
         }
     }
 
-    private static Stream<Instant> ends(List<X509Certificate> certificates) {
-        return certificates.stream().map(each -> each.getNotAfter().toInstant());
-    }
-
     public boolean hasPassed(Instant now) {
         return !time.isAfter(now);
+    }
+
+    /// Also true once it has passed.
+    public boolean isOverdue(Instant now) {
+        return now.isAfter(overdueAt) || hasPassed(now);
     }
 
     /// Negative once it has passed.
@@ -59,9 +63,9 @@ public record CertificateEnd(Instant time, String source) {
                 Duration.between(now, time).toSeconds(), Duration.ofDays(1).toSeconds());
     }
 
-    /// Empty unless it is near, or has passed.
+    /// Empty unless the renewal is overdue.
     public Optional<Problem> problem(Instant now) {
-        if (daysLeft(now) >= DAYS_OF_WARNING) {
+        if (!isOverdue(now)) {
             return Optional.empty();
         }
         String what =

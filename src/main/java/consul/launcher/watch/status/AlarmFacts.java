@@ -12,7 +12,6 @@ import java.util.Optional;
 /// @param restore empty while there is a leader
 /// @param failureTolerance how many more voters may fail
 /// @param snapshotOverdue only the leader reports this
-/// @param certificateDays the days until the agent's certificate or its CA expires; negative afterwards
 /// @param diskPercent the used share of the data directory's disk
 /// @param excessMinQuorum autopilot's setting, if it waits for an administrator to lower it
 public record AlarmFacts(
@@ -21,9 +20,19 @@ public record AlarmFacts(
         Optional<PendingRestore> restore,
         Optional<Integer> failureTolerance,
         Optional<Boolean> snapshotOverdue,
-        Optional<Long> certificateDays,
+        Optional<Certificates> certificates,
         Optional<Integer> diskPercent,
         Optional<MinQuorum> excessMinQuorum) {
+
+    /// The agent's certificates and their authorities.
+    ///
+    /// @param daysLeft until the first of them expires; negative afterwards
+    /// @param isOverdue whether the renewal of any of them is overdue
+    public record Certificates(long daysLeft, boolean isOverdue) {}
+
+    public Optional<Long> certificateDays() {
+        return certificates.map(Certificates::daysLeft);
+    }
 
     /// Whether a recovery plan is pending, or a restore is blocked.
     public boolean waitsForDecision() {
@@ -38,7 +47,8 @@ public record AlarmFacts(
         figures.put("waiting", number(waitsForDecision() || excessMinQuorum.isPresent()));
         failureTolerance.ifPresent(count -> figures.put("tolerance", count.longValue()));
         snapshotOverdue.ifPresent(overdue -> figures.put("snapshot_overdue", number(overdue)));
-        certificateDays.ifPresent(days -> figures.put("certificate_days", days));
+        certificateDays().ifPresent(days -> figures.put("certificate_days", days));
+        certificates.ifPresent(all -> figures.put("certificate_overdue", number(all.isOverdue())));
         diskPercent.ifPresent(percent -> figures.put("disk_percent", percent.longValue()));
         return figures;
     }

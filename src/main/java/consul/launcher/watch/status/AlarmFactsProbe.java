@@ -4,6 +4,7 @@ import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.SnapshotService;
+import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.agent.servers.Voters;
@@ -45,7 +46,7 @@ public record AlarmFactsProbe(
                 /* restore= */ Optional.empty(),
                 tolerance,
                 snapshotOverdue,
-                certificateDays(),
+                certificates(),
                 diskPercent(),
                 excessMinQuorum);
     }
@@ -58,7 +59,7 @@ public record AlarmFactsProbe(
                 PendingRestore.read(files, clock.instant()),
                 Optional.empty(),
                 Optional.empty(),
-                certificateDays(),
+                certificates(),
                 diskPercent(),
                 Optional.empty());
     }
@@ -107,8 +108,12 @@ public record AlarmFactsProbe(
         return Optional.of(overdue.isBefore(clock.instant()));
     }
 
-    private Optional<Long> certificateDays() {
-        return setup.certificates().first().map(end -> end.daysLeft(clock.instant()));
+    private Optional<AlarmFacts.Certificates> certificates() {
+        Instant now = clock.instant();
+        CertificateExpiry expiry = setup.certificates();
+        return expiry.first()
+                .map(first -> new AlarmFacts.Certificates(
+                        first.daysLeft(now), expiry.overdue(now).isPresent()));
     }
 
     /// Computed as `df` does, without the blocks that are reserved for root.

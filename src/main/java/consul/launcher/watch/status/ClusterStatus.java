@@ -3,7 +3,6 @@ package consul.launcher.watch.status;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.agent.servers.Voters.Voter;
-import consul.launcher.common.tls.CertificateEnd;
 import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Protection;
 import consul.launcher.watch.protection.ProtectionState;
@@ -152,7 +151,7 @@ public record ClusterStatus(
         if (facts.hasPlan()) {
             found.add(new Finding(Level.CRITICAL, "a recovery plan waits", "waiting", Optional.of(READ_PLAN)));
         }
-        facts.certificateDays().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
+        facts.certificates().flatMap(ClusterStatus::ofCertificate).ifPresent(found::add);
         if (facts.hasLeader()) {
             voters.stalled().stream().map(ClusterStatus::ofStall).forEach(found::add);
             ofTolerance().ifPresent(found::add);
@@ -223,11 +222,11 @@ public record ClusterStatus(
         return Optional.of(warning(text, "first"));
     }
 
-    private static Optional<Finding> ofCertificate(long days) {
-        if (days < 0) {
+    private static Optional<Finding> ofCertificate(AlarmFacts.Certificates certificates) {
+        if (certificates.daysLeft() < 0) {
             return Optional.of(new Finding(Level.CRITICAL, "the certificate has expired", "certificate"));
         }
-        return days < CertificateEnd.DAYS_OF_WARNING
+        return certificates.isOverdue()
                 ? Optional.of(warning("the certificate expires soon", "certificate"))
                 : Optional.empty();
     }

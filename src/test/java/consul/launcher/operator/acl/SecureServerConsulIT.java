@@ -1,6 +1,7 @@
 package consul.launcher.operator.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -98,7 +99,9 @@ final class SecureServerConsulIT {
                 .in(directory);
         LocalCluster.until("the new certificate", () -> byHttps.run().exitCode() == 0);
         String doctor = cluster.ask(server, "doctor").stdout();
-        assertTrue(doctor.contains("CONSUL_TLS_CERT_FILE expires at"), doctor);
+        assertFalse(doctor.contains("expires at"), doctor);
+        String status = cluster.ask(server, "status").stdout();
+        assertTrue(status.contains("4 days left") && !status.contains("expires"), status);
         assertTrue(doctor.matches("(?s).*ACLs +ok +on.*"), doctor);
     }
 

@@ -199,6 +199,27 @@ final class AlarmFactsProbeTest {
         assertEquals(Optional.of(10L), probe().read(writes).certificateDays());
     }
 
+    @ParameterizedTest
+    @CsvSource({"P1D, P2D, 0", "P3D, PT1H, 1", "P3D, PT-1H, 1", "P365D, P31D, 0", "P365D, P29D, 1"})
+    void raisesTheAlarmOnlyForACertificateWhoseRenewalIsOverdue(Duration age, Duration left, long overdue) {
+        variables.putAll(ServerCertificate.of("server.dc1.consul", age, left).variables());
+
+        assertEquals(overdue, probe().read(writes).figures().get("certificate_overdue"));
+    }
+
+    @Test
+    void raisesTheAlarmForAnOverdueLinkBehindAShortLivedCertificate() {
+        var fresh = ServerCertificate.of("server.dc1.consul", Duration.ofDays(1), Duration.ofDays(2));
+        var old = ServerCertificate.of("intermediate", Duration.ofDays(20));
+        variables.put(
+                "CONSUL_TLS_CERT", fresh.own().certificatePem() + old.own().certificatePem());
+
+        Map<String, Long> figures = probe().read(writes).figures();
+
+        assertEquals(2, figures.get("certificate_days"));
+        assertEquals(1, figures.get("certificate_overdue"));
+    }
+
     /// Other processes write to the same disk, so the two readings may differ by a point.
     @Test
     void reportsTheUsedShareOfTheDiskAsDfDoes() {
@@ -217,7 +238,7 @@ final class AlarmFactsProbeTest {
                 Optional.empty(),
                 Optional.of(2),
                 Optional.of(true),
-                Optional.of(-3L),
+                Optional.of(new AlarmFacts.Certificates(-3, /* isOverdue= */ true)),
                 Optional.of(40),
                 Optional.empty());
         var unknown = new AlarmFacts(
@@ -231,7 +252,8 @@ final class AlarmFactsProbeTest {
                 Optional.empty());
 
         assertEquals(
-                "{leader=1, waiting=0, tolerance=2, snapshot_overdue=1, certificate_days=-3, disk_percent=40}",
+                "{leader=1, waiting=0, tolerance=2, snapshot_overdue=1, certificate_days=-3, certificate_overdue=1,"
+                        + " disk_percent=40}",
                 known.figures().toString());
         assertEquals(Map.of("leader", 0L, "waiting", 1L), unknown.figures());
     }

@@ -32,7 +32,7 @@ final class ClusterFindingsTest {
 
     private boolean waits;
     private int tolerance = 1;
-    private long certificateDays = 365;
+    private AlarmFacts.Certificates certificates = new AlarmFacts.Certificates(365, /* isOverdue= */ false);
     private List<ServerTable.Row> servers = List.of(answering("a"), answering("b"), answering("c"));
     private Optional<ClusterStatus.Clients> clients = Optional.of(new ClusterStatus.Clients(0, 0));
     private Optional<String> variablesWithoutEffect = Optional.empty();
@@ -72,9 +72,16 @@ final class ClusterFindingsTest {
 
     @Test
     void onlyWarnsOnTheLastDayOfACertificate() {
-        certificateDays = 0;
+        certificates = new AlarmFacts.Certificates(0, /* isOverdue= */ true);
 
         assertFindings(Level.WARNING, "certificate");
+    }
+
+    @Test
+    void findsNothingOnTheLastDayOfACertificateWhoseRenewalIsNotDue() {
+        certificates = new AlarmFacts.Certificates(0, /* isOverdue= */ false);
+
+        assertEquals(List.of(), status().findings());
     }
 
     @ParameterizedTest
@@ -157,7 +164,7 @@ final class ClusterFindingsTest {
                 waits ? Optional.of(new PendingRestore(/* isBlocked= */ true, "a line")) : Optional.empty(),
                 Optional.of(tolerance),
                 Optional.empty(),
-                Optional.of(certificateDays),
+                Optional.of(certificates),
                 Optional.of(10),
                 excessMinQuorum);
         return new ClusterStatus(

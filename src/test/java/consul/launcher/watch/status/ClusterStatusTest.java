@@ -51,7 +51,7 @@ final class ClusterStatusTest {
                 Optional.empty(),
                 Optional.ofNullable(tolerance),
                 Optional.empty(),
-                Optional.ofNullable(days),
+                Optional.ofNullable(days).map(left -> new AlarmFacts.Certificates(left, left < 30)),
                 Optional.ofNullable(disk),
                 Optional.empty());
         var servers = new ServerTable(

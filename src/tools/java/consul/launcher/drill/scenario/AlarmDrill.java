@@ -4,6 +4,7 @@ import consul.launcher.drill.stage.EcsService;
 import consul.launcher.drill.stage.Scenario;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.Alarm;
+import consul.launcher.testkit.Authority;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -106,7 +107,7 @@ public final class AlarmDrill {
     }
 
     private void certificate() {
-        ClusterSecrets.certificates(cluster, 10).forEach(stage.starter()::set);
+        new Authority(cluster.share("authority")).issue(Duration.ofDays(10)).forEach(stage.starter()::set);
         form();
         await("certificate");
         ClusterSecrets.certificates(cluster).forEach(stage.starter()::set);

@@ -1,6 +1,5 @@
-package consul.launcher.demo;
+package consul.launcher.testkit;
 
-import consul.launcher.testkit.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,30 +9,31 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/// Issues servers' certificates that end at a chosen second, where Consul's own command has only days.
-final class Authority {
+/// Issues servers' certificates of a year that end at a chosen second. Those of Consul's own command begin now.
+public final class Authority {
 
     private static final String PASSWORD = "rehearsal";
+    private static final int DAYS = 366;
 
     private final Path keyStore;
     private int issued;
 
-    Authority(Path directory) {
+    public Authority(Path directory) {
         keyStore = directory.resolve("authority.p12");
     }
 
     /// The variables of a server. The first call also creates the authority's own key.
-    Map<String, String> issue(Duration lifetime) {
+    ///
+    /// @param left at most 365 days
+    public Map<String, String> issue(Duration left) {
         if (issued == 0) {
             generate("authority", "-validity", 3650, "-startdate", "-2y", "-ext", "bc:c");
         }
         String alias = "server-" + ++issued;
-        // Its validity is a number of days, so it begins as much earlier as it must.
-        long days = lifetime.toDays() + 1;
-        long age = Duration.ofDays(days).minus(lifetime).toSeconds();
+        long age = Duration.ofDays(DAYS).minus(left).toSeconds();
         generate(
                 alias,
-                List.of("-signer", "authority", "-validity", days, "-startdate", "-" + age + "S"),
+                List.of("-signer", "authority", "-validity", DAYS, "-startdate", "-" + age + "S"),
                 List.of("-ext", "san=dns:server.dc1.consul,dns:localhost,ip:127.0.0.1"),
                 List.of("-ext", "eku=serverAuth,clientAuth"));
         try {
