@@ -2,11 +2,15 @@ package consul.launcher.agent.api;
 
 import consul.launcher.agent.config.ApiAddress;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +18,7 @@ import java.util.Optional;
 public final class ApiLocator {
 
     private static final Path PROC = Path.of("/proc");
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private ApiLocator() {}
 
@@ -63,6 +68,14 @@ public final class ApiLocator {
         }
         Optional<Path> data = ExplicitSettings.dataDirectory(arguments);
         return data.isPresent() && uses(agent, data.get());
+    }
+
+    /// Whether something takes connections at the address. Sends no request.
+    public static boolean isOpen(Address api) {
+        return switch (api) {
+            case Address.Tcp tcp -> TcpProbe.connects(new InetSocketAddress(tcp.host(), tcp.port()), CONNECT_TIMEOUT);
+            case Address.Unix(Path socket) -> Files.exists(socket);
+        };
     }
 
     /// Whether `data` is the agent's data directory.

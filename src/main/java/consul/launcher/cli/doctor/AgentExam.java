@@ -8,12 +8,14 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.UnresolvableServices;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.ApiAddress;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
 import consul.launcher.common.tls.CertificateEnd;
@@ -152,11 +154,33 @@ record AgentExam(
                             + expired.get().time(),
                     "don't restart it, since it may still work; see " + Docs.runbook("certificate"));
         }
+        return process.flatMap(this::findWrongAddress)
+                .or(() -> findAutoEncryptCause(diagnosis))
+                .orElseGet(diagnosis::problem);
+    }
+
+    /// Empty unless nothing listens at `CONSUL_HTTP_ADDR` while the agent listens elsewhere, as when the variable has
+    /// the port that is published on the host.
+    private Optional<Problem> findWrongAddress(RunningAgents.Agent agent) {
+        Optional<Address> given = settings.consulApi().address();
+        if (given.isEmpty() || ApiLocator.isOpen(given.get())) {
+            return Optional.empty();
+        }
+        var explicit = ExplicitSettings.of(agent.arguments());
+        boolean keepsHttps = given.get() instanceof Address.Tcp tcp && tcp.https() && explicit.port("https", 0) > 0;
+        return ApiAddress.of(explicit, keepsHttps)
+                .map(api -> api.literal().orElseGet(api::atLoopback))
+                .filter(ApiLocator::isOpen)
+                .map(own -> new Problem(
+                        "CONSUL_HTTP_ADDR is set to " + given.get() + ", but the agent listens at " + own,
+                        "set the variable to that address, or unset it"));
+    }
+
+    private Optional<Problem> findAutoEncryptCause(AgentDiagnosis diagnosis) {
         return process.filter(_ -> diagnosis.condition() == AgentCondition.CLIENT_CLOSED)
                 .flatMap(client ->
                         AutoEncryptExam.ifWaiting(client, ec2.otherAddresses().orElse(List.of())))
-                .flatMap(AutoEncryptExam::find)
-                .orElseGet(diagnosis::problem);
+                .flatMap(AutoEncryptExam::find);
     }
 
     private Path dataDirectory(List<String> arguments) {

@@ -9,7 +9,6 @@ import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
@@ -22,7 +21,6 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.host.process.DiskWait;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +38,6 @@ import java.util.stream.Stream;
 /// There can be several: a host's PID namespace also has the agents of its containers. A command refers to the agent
 /// that uses `CONSUL_DATA_DIR`, or else to those in its network namespace, or else to those that it reaches in another.
 public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) {
-
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     public static TargetAgent find(LauncherContext context) {
         return new TargetAgent(context.settings(), context.proc(), search(context.settings(), context.proc()));
@@ -166,7 +162,7 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
     /// The agent whose container publishes its API on loopback. None if that port can be any of several agents'.
     private static List<Agent> onlyPublished(List<Agent> agents, Settings settings) {
         List<Agent> published = agents.stream()
-                .filter(agent -> apiOf(agent, settings) instanceof Address.Tcp api && takesConnections(api))
+                .filter(agent -> apiOf(agent, settings) instanceof Address.Tcp api && ApiLocator.isOpen(api))
                 .toList();
         return published.size() == 1 ? published : List.of();
     }
@@ -177,10 +173,6 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
 
     private static boolean isLoopback(Address api) {
         return api instanceof Address.Tcp tcp && (tcp.host().equals("localhost") || Addresses.isLoopback(tcp.host()));
-    }
-
-    private static boolean takesConnections(Address.Tcp api) {
-        return TcpProbe.connects(new InetSocketAddress(api.host(), api.port()), CONNECT_TIMEOUT);
     }
 
     private static Path configured(Settings settings) {

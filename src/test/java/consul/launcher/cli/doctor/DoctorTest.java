@@ -626,6 +626,18 @@ final class DoctorTest {
         assertTrue(line("leader").startsWith("-        not known without the agent"), this::said);
     }
 
+    @Test
+    void namesBothAddressesIfTheVariableLeadsPastTheRunningAgent() throws IOException {
+        runAgent("-client=127.0.0.1", "-http-port=" + agent.getPort());
+        variables.put("CONSUL_HTTP_ADDR", ADDRESS + ":18500");
+
+        assertProblem(
+                "agent",
+                "CONSUL_HTTP_ADDR is set to http://" + ADDRESS + ":18500, but the agent listens at http://127.0.0.1:"
+                        + agent.getPort(),
+                "unset it");
+    }
+
     /// Not the one that runs here, which another agent may be.
     @Test
     void asksTheAgentWhereTheGivenArgumentsSayThatItListens() throws IOException {
