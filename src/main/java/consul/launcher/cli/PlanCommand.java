@@ -99,6 +99,7 @@ record PlanCommand(LauncherContext context) {
         return switch (privileges) {
             case Privileges.Dropped user -> JsonText.object("uid", user.uid(), "gid", user.gid());
             case Privileges.Kept kept -> Map.of("unchanged", kept.why());
+            case Privileges.Running running -> Map.of("unchanged", running.describe());
         };
     }
 

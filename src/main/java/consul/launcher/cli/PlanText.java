@@ -67,6 +67,7 @@ record PlanText(Terminal terminal) {
                 to.uid() + ":" + to.gid() + ", HOME=" + to.home() + ", by "
                         + to.prefix().getFirst();
             case Privileges.Kept kept -> "the current one (" + kept.why() + ")";
+            case Privileges.Running running -> running.describe();
         };
     }
 

@@ -101,6 +101,37 @@ final class StartAdviceTest {
         line.out.assertHas("can't be read by uid 54321, which matters only once the launcher starts this Consul");
     }
 
+    /// As with `user: 1234:1234` and `docker exec -u root`, where root may lack all capabilities.
+    @ParameterizedTest
+    @CsvSource({"00000000a80425fb", "0000000000000000"})
+    void doctorJudgesTheDataByTheUserOfTheRunningAgent(String capabilities) throws IOException {
+        write("proc/self/status", "Uid:\t0\t0\t0\t0\nCapEff:\t" + capabilities + "\n");
+        Path file = Files.writeString(writePrivate("data/node-id"), "id");
+        Files.setAttribute(file, "unix:mode", 0640);
+        runAgentAs(1234, Files.getAttribute(file, "unix:gid"));
+
+        line.run(home, "", "doctor");
+
+        assertFalse(line.out.has("54321") || line.out.has("chown"), line.out::toString);
+    }
+
+    @Test
+    void doctorNamesDataThatTheUserOfTheRunningAgentCannotRead() throws IOException {
+        Files.writeString(writePrivate("data/node-id"), "id");
+        runAgentAs(1234, 1234);
+
+        line.run(home, "", "doctor");
+
+        line.out.assertHas("can't be read by uid 1234, so Consul won't start");
+    }
+
+    private void runAgentAs(int uid, Object otherGroup) throws IOException {
+        write("proc/6/cmdline", "java\0consul.launcher.cli.Main\0run\0");
+        write("proc/7/cmdline", "consul\0agent\0-data-dir=" + home.resolve("data") + "\0");
+        String ids = ("\t" + uid).repeat(4);
+        write("proc/7/status", "PPid:\t6\nUid:" + ids + "\nGid:" + ids + "\nGroups:\t" + otherGroup + " \n");
+    }
+
     @Test
     void saysThatAServerOnTheHostsNetworkListensOnTheInstance() {
         assertHas(plan("agent", "-server"), "default: every interface of the instance");

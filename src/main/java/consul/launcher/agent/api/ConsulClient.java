@@ -11,6 +11,7 @@ import consul.launcher.agent.api.ApiAnswer.Denied;
 import consul.launcher.agent.api.ApiAnswer.Foreign;
 import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.json.Json;
+import consul.launcher.common.json.JsonException;
 import consul.launcher.common.json.JsonList;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
@@ -210,8 +211,11 @@ public final class ConsulClient {
 
     /// Whether the agent has a gossip key.
     public ApiAnswer<Boolean> encryptsGossip() {
-        return transport.json(
-                SELF, json -> Json.text(json.at("/Stats/serf_lan"), "encrypted").equals("true"));
+        return transport.json(SELF, ConsulClient::encryptsGossip);
+    }
+
+    static boolean encryptsGossip(JsonNode self) throws JsonException {
+        return Json.text(self.at("/Stats/serf_lan"), "encrypted").equals("true");
     }
 
     /// The service mesh's trust domain, which a cluster generates once, read from this server's own data. Needs no

@@ -2,6 +2,7 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.common.files.FileErrors;
+import consul.launcher.host.container.DataDirectoryLock;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.launch.DataDirectory;
@@ -47,6 +48,11 @@ record DataExam(LauncherContext context, LaunchPlanResult planned, DoctorReport 
     /// Call if no agent runs in this container.
     boolean isWaitingStandby() {
         return context.settings().container().isStandby() && otherUse().isPresent();
+    }
+
+    /// Call if no agent runs in this container.
+    boolean isHeldByLauncher() {
+        return DataDirectoryLock.heldBy(planned.dataDirectory()).isPresent();
     }
 
     private Optional<String> otherUse() {

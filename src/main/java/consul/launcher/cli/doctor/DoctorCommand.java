@@ -13,6 +13,7 @@ import consul.launcher.cli.snapshot.SnapshotAge;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.time.SteadyClock;
+import consul.launcher.host.container.UserIds;
 import consul.launcher.host.metadata.Identity;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.operator.hooks.LifecycleHookExam;
@@ -38,8 +39,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// `doctor [agent ARGS…]`: checks everything that an agent needs, from the metadata service to the cluster, and prints
-/// what is fine, what isn't, and what to do about it. Changes no data. This class decides which checks run, and in
-/// which order.
+/// what is fine, what isn't, and what to do about it. Changes no data. Beside an agent that no launcher has started, it
+/// says what a move would change. This class decides which checks run, and in which order.
 public final class DoctorCommand {
 
     /// Until then `doctor` may wait for a warning of Consul, so that it ends within a minute.
@@ -95,15 +96,21 @@ public final class DoctorCommand {
         List<List<String>> running = target.arguments().stream().limit(1).toList();
         List<String> arguments = agentArguments(words, running);
 
-        Identity identity = new MetadataExam(context.settings().metadata(), identityRule(arguments), report).run();
-        LaunchPlanResult planned = plan(arguments, identity, Optional.empty());
+        boolean mayBeMove = !words.isEmpty() && !isLaunchedHere();
+        // `docker exec` may run this as another user than the container's.
+        Optional<UserIds> user = target.process().filter(_ -> !mayBeMove).flatMap(agent -> UserIds.of(agent.process()));
+
+        Identity identity =
+                new MetadataExam(context.settings().metadata(), identityRule(arguments, user), report).run();
+        LaunchPlanResult planned = plan(arguments, identity, Optional.empty(), user);
         Settings settings = context.settings().with(planned.discovery().implied());
         AgentRole role = planned.role().orElse(AgentRole.CLIENT);
 
         Optional<List<String>> checkedAgent = words.isEmpty() ? running.stream().findFirst() : Optional.empty();
         var settingsExam = new SettingsExam(context, planned, checkedAgent, report);
         settingsExam.run();
-        checkData(planned, identity, running);
+        var data = new DataExam(context, planned, report);
+        data.run(identity);
         RunningSetup setup = setupOf(words, planned, identity);
         settingsExam.reportWarnings(setup.agent().start() == ProtectionSetup.Start.FOREIGN);
         var protections = new ProtectionExam(setup, report);
@@ -119,7 +126,20 @@ public final class DoctorCommand {
         new SnapshotAge(setup.agent(), target.dataDirectory(), context.clock().instant())
                 .observe()
                 .ifPresent(protections::add);
-        checkPorts(planned, running);
+
+        boolean isCompared =
+                mayBeMove && planned instanceof LaunchPlan plan && new MoveExam(context, plan, report).run();
+        if (isCompared && running.isEmpty() && !data.isHeldByLauncher()) {
+            // The other checks would write, or would fault the old agent for what the move is to bring.
+            report.skipped("ports", "in use by the agent that runs now");
+            report.skipped("agent", "checked after the move");
+            protections.run();
+            return;
+        }
+        if (running.isEmpty()) {
+            data.checkOtherUser();
+        }
+        checkPorts(planned, running, isCompared);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
@@ -138,6 +158,12 @@ public final class DoctorCommand {
                         report)
                 .run(words.isEmpty() ? running : List.of(completed));
         protections.run();
+    }
+
+    private boolean isLaunchedHere() {
+        return RunningSetup.of(target)
+                .filter(setup -> setup.agent().start() != ProtectionSetup.Start.FOREIGN)
+                .isPresent();
     }
 
     private FormationExam beginFormation(ConsulClient agent) {
@@ -166,16 +192,17 @@ public final class DoctorCommand {
     }
 
     /// Plans the launch without asking the metadata service again.
-    private LaunchPlanResult plan(List<String> arguments, Identity identity, Optional<PassedServers> servers) {
+    private LaunchPlanResult plan(
+            List<String> arguments, Identity identity, Optional<PassedServers> servers, Optional<UserIds> user) {
         List<String> command = new ArrayList<>(arguments);
         command.addFirst("agent");
         IdentityLookup known = (_, _) -> new IdentityLookup.Found(identity);
-        return new LaunchPlanner(context, known, servers).plan(command);
+        return new LaunchPlanner(context, known, servers, user).plan(command);
     }
 
     /// A plan without metadata and without a search shows what the rule needs to know of the agent.
-    private IdentityRule identityRule(List<String> arguments) {
-        LaunchPlanResult planned = plan(arguments, Identity.unknown(), Optional.of(PassedServers.NONE));
+    private IdentityRule identityRule(List<String> arguments, Optional<UserIds> user) {
+        LaunchPlanResult planned = plan(arguments, Identity.unknown(), Optional.of(PassedServers.NONE), user);
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
         return new IdentityRule(
                 context,
@@ -184,14 +211,6 @@ public final class DoctorCommand {
                 ExplicitSettings.of(completed),
                 planned.discovery(),
                 planned.dataDirectory());
-    }
-
-    private void checkData(LaunchPlanResult planned, Identity identity, List<List<String>> running) {
-        DataExam data = new DataExam(context, planned, report);
-        data.run(identity);
-        if (running.isEmpty()) {
-            data.checkOtherUser();
-        }
     }
 
     private void checkConsulSearch(Settings settings, Identity identity, LaunchPlan plan) {
@@ -217,11 +236,13 @@ public final class DoctorCommand {
         return RunningSetup.assumed(settings, planned.role().orElse(AgentRole.CLIENT));
     }
 
-    private void checkPorts(LaunchPlanResult planned, List<List<String>> running) {
+    private void checkPorts(LaunchPlanResult planned, List<List<String>> running, boolean isCompared) {
         if (!running.isEmpty()) {
             report.skipped("ports", "in use by the agent that runs here");
         } else if (new DataExam(context, planned, report).isWaitingStandby()) {
             report.skipped("ports", "in use by the client for which this standby waits");
+        } else if (isCompared) {
+            report.skipped("ports", "in use by the agent that runs now");
         } else if (planned instanceof LaunchPlan plan) {
             new PortExam(context, report).run(plan);
         } else {

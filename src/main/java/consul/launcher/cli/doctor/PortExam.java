@@ -1,21 +1,15 @@
 package consul.launcher.cli.doctor;
 
-import consul.launcher.agent.command.AgentRole;
-import consul.launcher.agent.config.Addresses;
-import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.common.text.IpAddress;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
-import consul.launcher.watch.protection.ProtectionSetup;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,10 +18,6 @@ import java.util.stream.Collectors;
 record PortExam(LauncherContext context, DoctorReport report) {
 
     private static final InetAddress EVERY_ADDRESS = InetAddress.ofLiteral("0.0.0.0");
-
-    /// Consul's default ports. A server has `grpc_tls` since Consul 1.14.
-    private static final Map<String, Integer> DEFAULTS =
-            Map.of("server", 8300, "serf_lan", 8301, "serf_wan", 8302, "http", 8500, "grpc_tls", 8503, "dns", 8600);
 
     /// @param address empty for a template, which only Consul resolves. Then every address is tried.
     private record Listener(int port, boolean udp, Optional<InetAddress> address) {
@@ -84,32 +74,20 @@ record PortExam(LauncherContext context, DoctorReport report) {
     }
 
     private List<Listener> listeners(LaunchPlan plan) {
-        ContainerSettings container = context.settings().container();
-        Path config = container.configDirectory().value();
-        var agent = ExplicitSettings.read(plan.agentArguments(), List.of(), config, container.localConfig());
-        // This has the generated keys, such as the port of HTTPS, but not the derived flags.
-        var configured = plan.membership()
-                .setup()
-                .flatMap(ProtectionSetup::configuration)
-                .orElse(agent);
-        InetAddress bind =
-                agent.value("-bind", "bind_addr").flatMap(IpAddress::parse).orElse(EVERY_ADDRESS);
-        String client = agent.value("-client", "client_addr").orElse("127.0.0.1");
-        boolean server = plan.role().equals(Optional.of(AgentRole.SERVER));
+        var planned = PlannedSettings.of(plan, context.settings().container());
+        InetAddress bind = planned.withFlags()
+                .value(ConsulOption.BIND)
+                .flatMap(IpAddress::parse)
+                .orElse(EVERY_ADDRESS);
 
         List<Listener> listeners = new ArrayList<>();
-        for (String name : server ? List.of("server", "serf_lan", "serf_wan") : List.of("serf_lan")) {
-            add(listeners, name, configured.port(name, DEFAULTS.getOrDefault(name, 0)), Optional.of(bind));
+        for (String name : planned.isServer() ? List.of("server", "serf_lan", "serf_wan") : List.of("serf_lan")) {
+            add(listeners, name, planned.port(name), Optional.of(bind));
         }
         for (String name : List.of("http", "https", "grpc", "grpc_tls", "dns")) {
-            int port = configured.port(name, server || !name.equals("grpc_tls") ? DEFAULTS.getOrDefault(name, 0) : 0);
-            String addresses = configured
-                    .value("addresses." + name)
-                    .filter(own -> !own.isBlank())
-                    .orElse(client);
-            for (String address : addresses.contains("{{") ? List.of(addresses) : Addresses.words(addresses)) {
+            for (String address : planned.addresses(name)) {
                 if (!address.startsWith("unix://")) {
-                    add(listeners, name, port, IpAddress.parse(address));
+                    add(listeners, name, planned.port(name), IpAddress.parse(address));
                 }
             }
         }

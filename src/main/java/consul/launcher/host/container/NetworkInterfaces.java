@@ -22,7 +22,7 @@ import okhttp3.HttpUrl;
 public record NetworkInterfaces(CommandRunner runner) {
 
     /// The interface's address for an agent: its first IPv4 one, else its first IPv6 one that isn't link-local.
-    Optional<String> address(String name) {
+    public Optional<String> address(String name) {
         try {
             NetworkInterface found = NetworkInterface.getByName(name);
             if (found == null) {
@@ -49,6 +49,18 @@ public record NetworkInterfaces(CommandRunner runner) {
                     .toList();
         } catch (SocketException e) {
             return List.of("unknown (" + e.getMessage() + ")");
+        }
+    }
+
+    /// The addresses of all interfaces, except for the link-local ones of IPv6.
+    public static List<InetAddress> addresses() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(address -> !(address instanceof Inet6Address && address.isLinkLocalAddress()))
+                    .toList();
+        } catch (SocketException e) {
+            return List.of();
         }
     }
 

@@ -1,10 +1,8 @@
 package consul.launcher.host.container;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The user that the command runs as. [UserChoice] decides it.
 public sealed interface Privileges {
@@ -35,26 +33,17 @@ public sealed interface Privileges {
             return uid + ":" + gid + " by " + prefix.getFirst();
         }
 
-        /// Why this user can't read a file that root can read; empty if the file's mode allows it, or can't be checked.
-        public Optional<String> refusalToRead(Path file) {
-            try {
-                int mode = (Integer) Files.getAttribute(file, "unix:mode");
-                if (uid == 0 || (mode & readBit(FileOwner.of(file))) != 0) {
-                    return Optional.empty();
-                }
-                return Optional.of(file + " (" + FileOwner.describe(file) + ") can't be read by uid " + uid);
-            } catch (IOException e) {
-                // Consul reports a file that is missing or broken.
-                return Optional.empty();
-            }
+        public UserIds ids() {
+            return new UserIds(uid, Set.of(gid));
         }
+    }
 
-        /// The bit of a file's mode that lets this user read it: the owner's, the group's, or that of all others.
-        private int readBit(FileOwner owner) {
-            if (owner.uid() == uid) {
-                return 0400;
-            }
-            return owner.gid() == gid ? 0040 : 0004;
+    /// As the agent that runs already. For `doctor`, which may run as another user than the container's.
+    record Running(UserIds ids) implements Privileges {
+
+        @Override
+        public String describe() {
+            return "uid " + ids.uid() + ", as the running agent";
         }
     }
 

@@ -14,11 +14,13 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.common.variable.Secret;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.ProcessCredentials;
+import consul.launcher.host.container.UserIds;
 import consul.launcher.start.context.LauncherContext;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,9 +54,10 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         warnOfUnreadableData(data);
         warnOfUser(settings, context.credentials());
         warnOfUnreadableTlsFiles();
+        Instant now = context.clock().instant();
         new CertificateExpiry(settings.environment(), agent.explicit())
-                .first()
-                .flatMap(end -> end.problem(context.clock().instant()))
+                .overdue(now)
+                .flatMap(end -> end.problem(now))
                 .map(Problem::line)
                 .filter(line -> !diagnostics.warnings().contains(line))
                 .ifPresent(diagnostics::warn);
@@ -92,8 +95,9 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
             case Privileges.Kept kept -> kept.warning().ifPresent(diagnostics::warn);
             case Privileges.Dropped dropped -> {
                 warnOfLostSignals(dropped, settings.container().mode(), self);
-                warnOfUnreadableFiles(dropped);
+                warnOfUnreadableFiles(dropped.ids());
             }
+            case Privileges.Running running -> warnOfUnreadableFiles(running.ids());
         }
     }
 
@@ -106,7 +110,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     }
 
     /// `COPY` can leave configuration files in an image that only root may read.
-    private void warnOfUnreadableFiles(Privileges.Dropped consul) {
+    private void warnOfUnreadableFiles(UserIds consul) {
         for (Path file : agent.explicit().files()) {
             Optional<String> refusal = consul.refusalToRead(file);
             refusal.ifPresent(why -> diagnostics.warn(why + WONT_START + ": give it mode 0644"));
@@ -186,10 +190,11 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        if (user instanceof Privileges.Dropped consul) {
-            return consul.refusalToRead(file);
-        }
-        return Files.isReadable(file) ? Optional.empty() : Optional.of(file + " can't be read");
+        return switch (user) {
+            case Privileges.Dropped dropped -> dropped.ids().refusalToRead(file);
+            case Privileges.Running running -> running.ids().refusalToRead(file);
+            case Privileges.Kept _ -> Files.isReadable(file) ? Optional.empty() : Optional.of(file + " can't be read");
+        };
     }
 
     /// The launcher creates a missing configuration directory, so a mistyped name would otherwise go unnoticed.

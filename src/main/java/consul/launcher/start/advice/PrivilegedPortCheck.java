@@ -45,7 +45,7 @@ record PrivilegedPortCheck(LauncherContext context, Privileges user, Diagnostics
         if (user instanceof Privileges.Dropped consul && consul.uid() != 0) {
             return context.settings().container().allowsPrivilegedPorts();
         }
-        return launcherHasCapability();
+        return user instanceof Privileges.Running || launcherHasCapability();
     }
 
     private boolean launcherHasCapability() {

@@ -71,7 +71,7 @@ final class Takeover {
     LaunchPlan plan(List<String> arguments) {
         Optional<PassedServers> known =
                 servers.filter(_ -> context.clock().instant().isBefore(serversExpire));
-        LaunchPlan plan = new LaunchPlanner(context, this::identity, known)
+        LaunchPlan plan = new LaunchPlanner(context, this::identity, known, Optional.empty())
                 .plan(arguments)
                 .orThrow();
         if (known.isEmpty()) {

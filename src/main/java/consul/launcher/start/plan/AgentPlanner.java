@@ -56,15 +56,15 @@ final class AgentPlanner {
     private final ContainerPlanner container;
     private final NetworkInterfaces interfaces;
 
-    AgentPlanner(LauncherContext context, IdentityLookup metadata, ContainerCommand command, LaunchProblems problems) {
-        this.context = context;
+    AgentPlanner(ContainerPlanner container, IdentityLookup metadata) {
+        this.context = container.context();
         this.settings = context.settings();
         this.metadata = metadata;
-        this.command = command;
+        this.command = container.command();
         this.arguments = command.flags();
-        this.problems = problems;
+        this.problems = container.problems();
         this.diagnostics = problems.diagnostics();
-        this.container = new ContainerPlanner(context, command, problems);
+        this.container = container;
         this.interfaces = new NetworkInterfaces(context.runner());
     }
 

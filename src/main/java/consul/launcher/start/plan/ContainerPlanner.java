@@ -12,6 +12,7 @@ import consul.launcher.host.container.MissingDirectory;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupPlanner;
 import consul.launcher.host.container.UserChoice;
+import consul.launcher.host.container.UserIds;
 import consul.launcher.host.process.ExecCommand;
 import consul.launcher.start.context.LauncherContext;
 import java.nio.file.Path;
@@ -21,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Plans what docker-entrypoint.sh does for every command: the user, the data directory, and the files to set up.
-record ContainerPlanner(LauncherContext context, ContainerCommand command, LaunchProblems problems) {
+///
+/// @param runningUser see [LaunchPlanner]
+record ContainerPlanner(
+        LauncherContext context, ContainerCommand command, Optional<UserIds> runningUser, LaunchProblems problems) {
 
     /// The user that the command runs as.
     Privileges user() {
@@ -29,6 +33,14 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
             return new Privileges.Kept("not a Consul command");
         }
         UserChoice choice = consulUser();
+        int chosen = choice.privileges() instanceof Privileges.Dropped dropped
+                ? dropped.uid()
+                : context.credentials().uid();
+        // Another entry point may run Consul as root. That doesn't show which user the launcher would choose.
+        Optional<UserIds> other = runningUser.filter(user -> user.uid() != chosen && user.uid() != 0);
+        if (other.isPresent()) {
+            return new Privileges.Running(other.get());
+        }
         problems.add(LaunchProblem.Kind.CONTAINER, choice.problems());
         return choice.privileges();
     }
@@ -41,7 +53,7 @@ record ContainerPlanner(LauncherContext context, ContainerCommand command, Launc
     SetupPlanner.Plan setupForAgent(
             ConfiguredAgent agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
         SetupPlanner planner = planner(user, localConfigForAgent());
-        if (agent.role().isEmpty()) {
+        if (agent.role().isEmpty() || user instanceof Privileges.Running) {
             return SetupPlanner.Plan.NOTHING;
         }
         if (command.kind() == ContainerCommand.Kind.EXPLICIT_AGENT) {

@@ -42,13 +42,13 @@ final class GivenCommandPlanner {
     private final Diagnostics diagnostics;
     private final ContainerPlanner container;
 
-    GivenCommandPlanner(LauncherContext context, ContainerCommand command, LaunchProblems problems) {
-        this.context = context;
+    GivenCommandPlanner(ContainerPlanner container) {
+        this.context = container.context();
         this.settings = context.settings();
-        this.command = command;
-        this.problems = problems;
+        this.command = container.command();
+        this.problems = container.problems();
         this.diagnostics = problems.diagnostics();
-        this.container = new ContainerPlanner(context, command, problems);
+        this.container = container;
     }
 
     /// `consul agent …`: an agent whose whole command line the user gives. The launcher adds flags only for a

@@ -8,6 +8,7 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Part;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.ContainerCommand;
+import consul.launcher.host.container.UserIds;
 import consul.launcher.host.metadata.IdentityLookup;
 import consul.launcher.host.metadata.MetadataEndpoint;
 import consul.launcher.start.advice.VariableNames;
@@ -21,10 +22,15 @@ import java.util.Optional;
 /// Reads files and asks the metadata service, but changes nothing.
 ///
 /// @param knownServers takes the place of the launcher's search for the servers
-public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Optional<PassedServers> knownServers) {
+/// @param runningUser the user of the agent that runs already, if the plan is made to check that agent
+public record LaunchPlanner(
+        LauncherContext context,
+        IdentityLookup metadata,
+        Optional<PassedServers> knownServers,
+        Optional<UserIds> runningUser) {
 
     public LaunchPlanner(LauncherContext context) {
-        this(context, context.metadata(), Optional.empty());
+        this(context, context.metadata(), Optional.empty(), Optional.empty());
     }
 
     /// @param arguments the container's arguments
@@ -37,10 +43,11 @@ public record LaunchPlanner(LauncherContext context, IdentityLookup metadata, Op
             checkContainer(settings, problems.diagnostics());
             problems.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
         }
+        var container = new ContainerPlanner(context, command, runningUser, problems);
         LaunchPlanResult result = switch (command.kind()) {
-            case AGENT -> new AgentPlanner(context, metadata, command, problems).plan(knownServers);
-            case EXPLICIT_AGENT -> new GivenCommandPlanner(context, command, problems).planAgent(metadata);
-            case CONSUL, OTHER -> new GivenCommandPlanner(context, command, problems).planOther();
+            case AGENT -> new AgentPlanner(container, metadata).plan(knownServers);
+            case EXPLICIT_AGENT -> new GivenCommandPlanner(container).planAgent(metadata);
+            case CONSUL, OTHER -> new GivenCommandPlanner(container).planOther();
         };
         return result instanceof LaunchPlan plan ? withMetadataMode(plan) : result;
     }
