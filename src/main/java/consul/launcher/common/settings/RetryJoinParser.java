@@ -26,13 +26,12 @@ final class RetryJoinParser {
     /// address is no port.
     private static final Pattern OTHER_PORT = Pattern.compile("([^:=]*|\\[.*]):(8300|8500)");
 
-    /// A word whose first quote neither begins it nor follows an `=`, such as the last word of `'a password='b c''`.
-    private static final Pattern INNER_QUOTE = Pattern.compile("(?s)[^'\"]++(?<!=)['\"].*");
+    /// A provider string whose quotes end before the string does, as in `'a password='b c''` or `'a password=' b''`.
+    private static final Pattern CUT_SHORT = Pattern.compile("(?s)[^'\"]*+['\"].*([^'\"]|\\s\\w++=['\"])");
 
     private final Variable<?> source;
     private final List<String> words;
     private final List<String> wordsWithQuotes;
-    private final boolean hasProvider;
     private final List<String> entries = new ArrayList<>();
 
     private int position;
@@ -41,7 +40,6 @@ final class RetryJoinParser {
         this.source = source;
         this.words = WordSplitter.splitList(text);
         this.wordsWithQuotes = WordSplitter.splitListKeepingQuotes(text);
-        this.hasProvider = isProvider(text);
     }
 
     /// All entries, or else the first mistake.
@@ -91,9 +89,8 @@ final class RetryJoinParser {
     }
 
     private Optional<Problem> readEntry(String entry) {
-        if (isProvider(entry)) {
-            entries.add(entry);
-            return Optional.empty();
+        if (entry.contains("provider=") || entry.contains("\"provider\"")) {
+            return readProvider(entry);
         }
         if (entry.matches("(?s)[^=]*(://|@).*")) {
             return mistake("has a URL or a login in word %d, but agents join by gossip", "give host or host:8301");
@@ -105,14 +102,20 @@ final class RetryJoinParser {
         return readAddresses(entry);
     }
 
+    private Optional<Problem> readProvider(String entry) {
+        boolean isLast = position == words.size() - 1;
+        if (!isLast && CUT_SHORT.matcher(wordsWithQuotes.get(position)).matches()) {
+            return mistake(
+                    "has quotes that end within the provider string in word %d",
+                    "put each provider string in single quotes, and a value within it in double quotes");
+        }
+        entries.add(entry);
+        return Optional.empty();
+    }
+
     private Optional<Problem> readAddresses(String entry) {
         if (entry.isBlank()) {
             return mistake("has an empty entry in word %d", "remove the quotes with nothing in them");
-        }
-        if (hasProvider && INNER_QUOTE.matcher(wordsWithQuotes.get(position)).matches()) {
-            return mistake(
-                    "has a quote inside word %d",
-                    "put each provider string in single quotes, and a value within it in double quotes");
         }
         if (entry.contains("=")) {
             return mistake(
@@ -125,10 +128,6 @@ final class RetryJoinParser {
         // Quotes may have joined several addresses.
         Stream.of(entry.split("[\\s,]+")).filter(address -> !address.isEmpty()).forEach(entries::add);
         return Optional.empty();
-    }
-
-    private static boolean isProvider(String entry) {
-        return entry.contains("provider=") || entry.contains("\"provider\"");
     }
 
     /// @param fault with `%d` for the number of the current word

@@ -275,6 +275,7 @@ final class SettingsTest {
             '-retry-join=a' b:8301                       | [a, b:8301]
             -retry-join='provider=aws tag_key=a'         | [provider=aws tag_key=a]
             "provider=aws tag_key="a" tag_value=b" c     | [provider=aws tag_key=a tag_value=b, c]
+            'provider=aws secret_access_key=a=' c:"8301" | [provider=aws secret_access_key=a=, c:8301]
             ['provider=os url=http://h user=a@b', c]     | [provider=os url=http://h user=a@b, c]
             """)
     void splitsWhatToJoin(String text, String expected) {
@@ -302,6 +303,8 @@ final class SettingsTest {
                 "'provider=os user_name=bob password='first -SECRET''",
                 "'provider=os user_name=bob password='first SECRET(more''",
                 "'provider=os auth_url='http://u:first SECRET@c''",
+                "\"provider=os region=a password=\"first SECRET",
+                "\"provider=os password=\"first \"SECRET more\"",
                 "provider=os password=first SECRET=more",
                 "u:SECRET@c"
             })
