@@ -154,7 +154,14 @@ final class MoveConsulIT {
                         "$DATA $AGENT -node-id=0e100000-0000-4000-8000-000000000005 -node= -retry-join=10.0.0.9",
                         "-node-id=0e100000-0000-4000-8000-000000000005",
                         "problem the node id is 0e100000-0000-4000-8000-000000000005 now, and would be a new one",
-                        "NodeID"));
+                        "NodeID"),
+                new Move(
+                        IN_BRIDGE + " && ip addr add 2600:1f18::5/64 dev eth0 nodad",
+                        "",
+                        "$DATA CONSUL_METADATA=none $AGENT -server -bind=:: -client=0.0.0.0",
+                        "-bind=::",
+                        "problem the advertised address is 2600:1f18::5 now, and would be 10.0.0.5",
+                        "Addr"));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -12,14 +12,19 @@ import java.util.Map;
 /// @param dataDirectory as the agent's own container has it
 /// @param listeners by their key below `addresses` and `ports`, each such as `0.0.0.0:8500` or `unix:///run/consul`
 /// @param retriesJoin whether it has `-retry-join`
+/// @param definesServices whether its configuration does, and not only its API
+/// @param verifiesHttpsCallers whether HTTPS demands a client certificate
 public record RunningConfig(
         AgentSelf self,
         boolean isDev,
         String dataDirectory,
         Map<String, List<String>> listeners,
         boolean retriesJoin,
+        boolean definesServices,
         Acls acls,
         RpcTls tls,
+        boolean verifiesServerName,
+        boolean verifiesHttpsCallers,
         boolean encryptsGossip) {
 
     /// From the weakest to the strongest.
@@ -69,9 +74,13 @@ public record RunningConfig(
                         "https", listeners(config, "HTTPSAddrs"),
                         "dns", listeners(config, "DNSAddrs")),
                 !config.path("RetryJoinLAN").isEmpty(),
+                !config.path("Services").isEmpty(),
                 // Newer versions have the policy below ACLResolverSettings.
                 Acls.of(Json.flag(config, "ACLsEnabled"), Json.text(config.findPath("ACLDefaultPolicy"))),
                 tls(config, self.server()),
+                Json.flag(tlsOf(config, "InternalRPC"), "VerifyServerHostname"),
+                Json.flag(tlsOf(config, "HTTPS"), "VerifyIncoming")
+                        || config.path("VerifyIncomingHTTPS").booleanValue(),
                 ConsulClient.encryptsGossip(json));
     }
 
@@ -83,9 +92,13 @@ public record RunningConfig(
                 .toList();
     }
 
-    /// Before Consul 1.12 the fields are at the top level.
+    /// Before Consul 1.12 the fields of all listeners are at the top level.
+    private static JsonNode tlsOf(JsonNode config, String listener) {
+        return config.has("TLS") ? config.path("TLS").path(listener) : config;
+    }
+
     private static RpcTls tls(JsonNode config, boolean isServer) throws JsonException {
-        JsonNode rpc = config.has("TLS") ? config.at("/TLS/InternalRPC") : config;
+        JsonNode rpc = tlsOf(config, "InternalRPC");
         boolean verifiesOutgoing = Json.flag(rpc, "VerifyOutgoing") || Json.flag(config, "AutoEncryptTLS");
         boolean verifiesIncoming = Json.flag(rpc, "VerifyIncoming")
                 || rpc.path("VerifyIncomingRPC").booleanValue();

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The Consul settings that the user has made explicitly. In Consul's order of precedence they are: `-hcl` arguments,
 /// other arguments, the flags in `CONSUL_CLIENT` and `CONSUL_BIND`, and configuration files.
@@ -308,6 +309,17 @@ public final class ExplicitSettings {
     /// The configuration files that Consul will read, without those that the launcher writes for this start.
     public List<Path> files() {
         return layers.stream().flatMap(layer -> layer.files().stream()).toList();
+    }
+
+    /// The authorities, certificates and keys that are named for TLS, at the top level or since Consul 1.12 below
+    /// `tls`.
+    public List<String> tlsFiles() {
+        return Stream.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.")
+                .flatMap(section -> Stream.of("ca_file", "ca_path", "cert_file", "key_file")
+                        .flatMap(key -> value(section + key).stream()))
+                .filter(file -> !file.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /// Whether the whole configuration could be read. A part that could not be read may set any option.

@@ -11,6 +11,7 @@ import consul.launcher.common.text.IpAddress;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.NetworkInterfaces;
 import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,21 +40,48 @@ record AddressComparison(
     }
 
     private void compareAdvertised(String now) {
-        Optional<String> given = planned.withFlags()
-                .value(ConsulOption.ADVERTISE)
-                .filter(address -> !address.isBlank())
-                .or(() -> planned.withFlags().value(ConsulOption.BIND))
-                .filter(address -> !address.isBlank() && !isEveryAddress(address));
-        List<String> candidates =
-                given.isPresent() ? resolve(given.get()).stream().toList() : privateAddresses();
+        List<String> candidates = plannedAdvertised();
         if (candidates.isEmpty()) {
             findings.notCompared().add("the advertised address, which Consul chooses at its start");
         } else if (!normalized(candidates).equals(normalized(List.of(now)))) {
             String then = candidates.size() == 1
                     ? candidates.getFirst()
                     : "unclear, since Consul doesn't choose among " + String.join(", ", candidates);
-            reportOfMember(difference("the advertised address is", now, then, give("-advertise=" + now)));
+            reportOfMember(difference("the advertised address is", now, then, toKeepAdvertised(now, candidates)));
         }
+    }
+
+    /// The addresses among which Consul would have to choose; none if they aren't known.
+    private List<String> plannedAdvertised() {
+        String address = planned.withFlags()
+                .value(ConsulOption.ADVERTISE)
+                .filter(given -> !given.isBlank())
+                .or(() -> planned.withFlags().value(ConsulOption.BIND))
+                .orElse("");
+        if (Addresses.isAnyIpv6(address)) {
+            return publicIpv6Addresses();
+        }
+        return address.isBlank() || isEveryAddress(address)
+                ? privateAddresses()
+                : resolve(address).stream().toList();
+    }
+
+    /// A container's own address must not become a flag, since the next container has another one.
+    private String toKeepAdvertised(String now, List<String> candidates) {
+        boolean isFromMetadata = !planned.withGenerated().has(ConsulOption.ADVERTISE);
+        if (isFromMetadata && NetworkInterfaces.has(now) && candidates.stream().noneMatch(NetworkInterfaces::has)) {
+            return "for a task in awsvpc mode, run doctor with the old container's ECS_CONTAINER_METADATA_URI_V4."
+                    + " Otherwise set CONSUL_METADATA=none, and the agent keeps advertising its container's address";
+        }
+        return give("-advertise=" + now);
+    }
+
+    /// With `-bind=::`, Consul advertises one of them. They are in 2000::/3.
+    private static List<String> publicIpv6Addresses() {
+        return NetworkInterfaces.addresses().stream()
+                .filter(address -> address instanceof Inet6Address && (address.getAddress()[0] & 0xe0) == 0x20)
+                .map(address -> NetworkInterfaces.shortened((Inet6Address) address))
+                .toList();
     }
 
     /// Consul advertises one of them if it is told no address.

@@ -2,6 +2,7 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.health.AgentCondition;
 import consul.launcher.watch.health.AgentObservation;
@@ -34,6 +35,13 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
                     + " and UDP 8301) and TCP 8300 is open to it; if so, see " + Docs.runbook("hung-leader");
 
     static final String ASK_AGAIN = "wait, and ask again in a minute";
+
+    /// For a variable that names a closed port, such as the one that is published on the host.
+    static Problem ofWrongAddress(Address given, Address listening) {
+        return new Problem(
+                "CONSUL_HTTP_ADDR is set to " + given + ", but the agent listens at " + listening,
+                "set the variable to that address, or unset it");
+    }
 
     /// A client that the servers refuse retries each request for 7 s, and so only seems to hang.
     boolean answers() {

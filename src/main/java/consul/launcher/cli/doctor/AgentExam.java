@@ -159,8 +159,7 @@ record AgentExam(
                 .orElseGet(diagnosis::problem);
     }
 
-    /// Empty unless nothing listens at `CONSUL_HTTP_ADDR` while the agent listens elsewhere, as when the variable has
-    /// the port that is published on the host.
+    /// Empty unless nothing listens at `CONSUL_HTTP_ADDR` while the agent listens elsewhere.
     private Optional<Problem> findWrongAddress(RunningAgents.Agent agent) {
         Optional<Address> given = settings.consulApi().address();
         if (given.isEmpty() || ApiLocator.isOpen(given.get())) {
@@ -171,9 +170,7 @@ record AgentExam(
         return ApiAddress.of(explicit, keepsHttps)
                 .map(api -> api.literal().orElseGet(api::atLoopback))
                 .filter(ApiLocator::isOpen)
-                .map(own -> new Problem(
-                        "CONSUL_HTTP_ADDR is set to " + given.get() + ", but the agent listens at " + own,
-                        "set the variable to that address, or unset it"));
+                .map(own -> AgentDiagnosis.ofWrongAddress(given.get(), own));
     }
 
     private Optional<Problem> findAutoEncryptCause(AgentDiagnosis diagnosis) {

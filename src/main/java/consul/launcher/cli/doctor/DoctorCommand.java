@@ -123,9 +123,8 @@ public final class DoctorCommand {
         if (role == AgentRole.SERVER) {
             LifecycleHookExam.of(settings, identity, ec2.client()).ifPresent(exam -> protections.add(exam.observe()));
         }
-        new SnapshotAge(setup.agent(), target.dataDirectory(), context.clock().instant())
-                .observe()
-                .ifPresent(protections::add);
+        var snapshots = new SnapshotAge(
+                setup.agent(), target.dataDirectory(), context.clock().instant());
 
         boolean isCompared =
                 mayBeMove && planned instanceof LaunchPlan plan && new MoveExam(context, plan, report).run();
@@ -133,9 +132,11 @@ public final class DoctorCommand {
             // The other checks would write, or would fault the old agent for what the move is to bring.
             report.skipped("ports", "in use by the agent that runs now");
             report.skipped("agent", "checked after the move");
+            snapshots.observeAccess().ifPresent(protections::add);
             protections.run();
             return;
         }
+        snapshots.observe().ifPresent(protections::add);
         if (running.isEmpty()) {
             data.checkOtherUser();
         }

@@ -16,12 +16,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Compares who a running agent is with who it would be by a launch plan: role, datacenter, name, id and data.
 ///
 /// @param data the plan's data directory. Containers may mount one volume at different paths, so its files are
 ///     compared, and not its path
 record IdentityComparison(LauncherContext context, PlannedSettings planned, Path data, MoveFindings findings) {
+
+    /// The host name that Docker gives a container with a network of its own.
+    private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{12}");
 
     void run(RunningConfig running) {
         AgentSelf self = running.self();
@@ -30,20 +34,21 @@ record IdentityComparison(LauncherContext context, PlannedSettings planned, Path
         compareName(self.nodeName());
         if (!holdsDataOf(self)) {
             reportMissingData("the directory that it has at " + running.dataDirectory());
-        } else if (self.server() && isUnlocked()) {
-            findings.losses()
-                    .add(new Problem(
-                            data + " has only a copy of the running server's data, since no server has locked it",
-                            "mount the directory that the server has at " + running.dataDirectory() + " there"));
-        } else {
-            compareId(self.nodeId());
+            return;
+        }
+        compareId(self.nodeId());
+        if (self.server()) {
+            checkThatDataIsNoCopy(running.dataDirectory());
         }
     }
 
     /// For an agent that doesn't say who it is. Each agent with a data directory keeps serf's file there.
-    void checkThatDataExists() {
+    void compareByData() {
         if (Files.notExists(data.resolve("serf/local.snapshot"))) {
             reportMissingData("its data directory");
+        } else if (!planned.isServer() && new StoredNode(data, Optional.empty()).hasRaftData()) {
+            findings.losses()
+                    .add(new Problem(data + " has a server's data, but the agent would be a client", give("-server")));
         }
     }
 
@@ -66,7 +71,15 @@ record IdentityComparison(LauncherContext context, PlannedSettings planned, Path
     private void compareName(String now) {
         String hostName = context.hostName();
         String then = given(ConsulOption.NODE).orElse(hostName);
-        if (!then.equals(now)) {
+        boolean isNamedByUser = planned.withGenerated().value(ConsulOption.NODE).equals(Optional.of(now));
+        if (!planned.isServer() && !isNamedByUser && CONTAINER_ID.matcher(now).matches()) {
+            // This container has that host name too if it shares the network, but the next one won't.
+            findings.changes()
+                    .add(new Problem(
+                            "the node name " + now + " is the container's id, and changes with each task. With EC2's"
+                                    + " metadata it would be the instance's id",
+                            "if the name matters, as for an ACL policy, give -node"));
+        } else if (!then.equals(now)) {
             String remedy = now.equals(hostName)
                     ? "to keep the host name, give this flag without a value: -node="
                     : give("-node=" + now);
@@ -95,11 +108,15 @@ record IdentityComparison(LauncherContext context, PlannedSettings planned, Path
         return mayIgnoreFile && stored.latestNameOf(List.of(self.nodeName())).isPresent();
     }
 
-    /// False if that can't be checked.
-    private boolean isUnlocked() {
-        boolean canCheck =
-                Executables.find(context.settings().environment(), "flock").isPresent();
-        return canCheck && RaftStoreLock.lockedFile(data, context.runner()).isEmpty();
+    private void checkThatDataIsNoCopy(String original) {
+        if (Executables.find(context.settings().environment(), "flock").isEmpty()) {
+            findings.notCompared().add("whether " + data + " is only a copy, since the program flock is missing");
+        } else if (RaftStoreLock.lockedFile(data, context.runner()).isEmpty()) {
+            findings.losses()
+                    .add(new Problem(
+                            data + " has only a copy of the running server's data, since no server has locked it",
+                            "mount the directory that the server has at " + original + " there"));
+        }
     }
 
     private void reportMissingData(String itsDirectory) {

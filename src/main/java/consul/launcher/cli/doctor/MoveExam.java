@@ -36,6 +36,7 @@ final class MoveExam {
     private final MoveFindings findings = new MoveFindings();
     private final IdentityComparison identity;
     private final SecurityComparison security;
+    private final FilesComparison files;
 
     MoveExam(LauncherContext context, LaunchPlan plan, DoctorReport report) {
         this.context = context;
@@ -44,6 +45,7 @@ final class MoveExam {
         this.report = report;
         this.identity = new IdentityComparison(context, planned, plan.dataDirectory(), findings);
         this.security = new SecurityComparison(planned, plan.dataDirectory(), findings);
+        this.files = new FilesComparison(plan, planned, findings);
     }
 
     /// Returns whether it has found an agent to compare with. If not, the [AgentExam] says why none answers.
@@ -55,7 +57,7 @@ final class MoveExam {
             return false;
         }
         try {
-            return compareWith(new ConsulClient(address.get(), api, AgentExam.TIMEOUT));
+            return compareWith(new ConsulClient(address.get(), api, AgentExam.TIMEOUT), api);
         } catch (TlsException e) {
             return false;
         }
@@ -63,15 +65,24 @@ final class MoveExam {
 
     private Optional<Address> findAgent(ConsulApiSettings api) {
         if (api.address().isEmpty()) {
-            return likelyAddresses(api.requiresTls()).stream()
-                    .filter(ApiLocator::isOpen)
-                    .findFirst();
+            return search(api);
         }
-        if (!isOnThisHost(api.address().get())) {
+        Address given = api.address().get();
+        if (!isOnThisHost(given)) {
             report.skipped(TOPIC, "not compared, since CONSUL_HTTP_ADDR names no address of this host");
             return Optional.empty();
         }
-        return api.address().filter(ApiLocator::isOpen);
+        if (ApiLocator.isOpen(given)) {
+            return Optional.of(given);
+        }
+        search(api).ifPresent(found -> report.problem(TOPIC, AgentDiagnosis.ofWrongAddress(given, found)));
+        return Optional.empty();
+    }
+
+    private Optional<Address> search(ConsulApiSettings api) {
+        return likelyAddresses(api.requiresTls()).stream()
+                .filter(ApiLocator::isOpen)
+                .findFirst();
     }
 
     /// The plan's own address comes first. The old task may have another `-client` or port.
@@ -90,6 +101,7 @@ final class MoveExam {
                 addresses.add(new Address.Tcp(requiresTls, host, ConsulApiSettings.PORT));
             });
         }
+        addresses.add(new Address.Tcp(/* https= */ true, ApiExposure.LOOPBACK, ConsulApiSettings.HTTPS_PORT));
         return addresses.stream().distinct().filter(MoveExam::isOnThisHost).toList();
     }
 
@@ -101,21 +113,25 @@ final class MoveExam {
         };
     }
 
-    private boolean compareWith(ConsulClient agent) {
+    private boolean compareWith(ConsulClient agent, ConsulApiSettings api) {
         ApiAnswer<RunningConfig> answer = RunningConfig.ask(agent);
         if (answer instanceof ApiAnswer.Ok(RunningConfig running)) {
             compare(running);
         } else if (answer.isTokenDenied()) {
-            compareWithoutToken(agent);
+            compareWithoutToken(agent, api.token().isPresent() || api.security().managesAcls());
         } else {
             report.unchecked(TOPIC, "not compared with the agent at " + agent.address() + ": " + answer.describe());
             return false;
         }
+        files.checkThatConsulWouldStart();
         findings.losses().forEach(loss -> report.problem(TOPIC, loss));
         findings.changes().forEach(change -> report.warning(TOPIC, change.what(), change.remedy()));
         findings.notCompared().forEach(thing -> report.unchecked(TOPIC, "not compared: " + thing));
         if (findings.equals(new MoveFindings())) {
-            report.ok(TOPIC, "no difference from the agent at " + agent.address());
+            report.ok(
+                    TOPIC,
+                    "no difference from the agent at " + agent.address()
+                            + " in role, datacenter, name, id, addresses, data, ACLs, TLS or gossip encryption");
         }
         return true;
     }
@@ -138,14 +154,16 @@ final class MoveExam {
             identity.run(running);
             new AddressComparison(running, planned, new NetworkInterfaces(context.runner()), findings).run();
             security.run(running);
+            files.compareServices(running);
         }
     }
 
-    private void compareWithoutToken(ConsulClient agent) {
+    /// @param hadToken whether the denied request had one
+    private void compareWithoutToken(ConsulClient agent, boolean hadToken) {
         ApiAnswer<String> datacenter = new DatacenterClient(agent).name();
         datacenter.toOptional().ifPresent(identity::compareDatacenter);
-        identity.checkThatDataExists();
-        security.checkThatAclsStayOn();
+        identity.compareByData();
+        security.compareAclsByDenial(hadToken);
         findings.notCompared()
                 .add(
                         (datacenter instanceof ApiAnswer.Ok ? "" : "datacenter, ")

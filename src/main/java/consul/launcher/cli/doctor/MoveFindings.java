@@ -12,6 +12,9 @@ import java.util.List;
 /// @param notCompared each a thing, with the reason
 record MoveFindings(List<Problem> losses, List<Problem> changes, List<String> notCompared) {
 
+    static final String KEEP_CONFIGURATION =
+            "give the new task the old one's flags, CONSUL_LOCAL_CONFIG, and volumes with configuration";
+
     /// Empty ones, to be filled.
     MoveFindings() {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

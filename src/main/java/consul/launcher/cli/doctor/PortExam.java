@@ -70,7 +70,8 @@ record PortExam(LauncherContext context, DoctorReport report) {
         String search = "find out who listens there ('ss -lntup' on the host)";
         return taken.stream().allMatch(listener -> listener.port() == 53)
                 ? search + ". If it is the host's resolver, keep it, and give Consul other addresses in addresses.dns"
-                : search + ", often another Consul, and stop it";
+                : search
+                        + ". If it is the agent that this one is to replace, set CONSUL_HTTP_ADDR to its API, and for HTTPS CONSUL_CACERT, to compare the two. Otherwise stop it";
     }
 
     private List<Listener> listeners(LaunchPlan plan) {

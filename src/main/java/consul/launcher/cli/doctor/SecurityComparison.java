@@ -1,5 +1,6 @@
 package consul.launcher.cli.doctor;
 
+import static consul.launcher.cli.doctor.MoveFindings.KEEP_CONFIGURATION;
 import static consul.launcher.cli.doctor.MoveFindings.difference;
 
 import consul.launcher.agent.api.RunningConfig;
@@ -11,6 +12,7 @@ import consul.launcher.agent.data.Keyring;
 import consul.launcher.common.variable.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Compares whether ACLs, TLS and gossip encryption are on in a running agent and in a launch plan. One that would be
@@ -25,14 +27,23 @@ record SecurityComparison(PlannedSettings planned, Path data, MoveFindings findi
             return;
         }
         compareAcls(running.acls());
-        compareTls(running.tls());
+        compareTls(running);
         compareGossip(running.encryptsGossip());
     }
 
     /// For an agent that has denied a request, and so has ACLs.
-    void checkThatAclsStayOn() {
-        if (!isSetByServers() && plannedAcls() == Acls.OFF) {
+    ///
+    /// @param hadToken if not, the agent's default policy is `deny`
+    void compareAclsByDenial(boolean hadToken) {
+        if (isSetByServers()) {
+            return;
+        }
+        if (!hadToken) {
+            compareAcls(Acls.DENY);
+        } else if (plannedAcls() == Acls.OFF) {
             findings.losses().add(difference("ACLs are", "on", shown(Acls.OFF), keep("CONSUL_ACL_POLICY")));
+        } else {
+            findings.notCompared().add("the default policy of ACLs");
         }
     }
 
@@ -46,11 +57,22 @@ record SecurityComparison(PlannedSettings planned, Path data, MoveFindings findi
         return Acls.of(new ApiExposure(planned.withGenerated()).hasAcls(), policy);
     }
 
-    private void compareTls(RpcTls now) {
+    private void compareTls(RunningConfig running) {
+        RpcTls now = running.tls();
         boolean verifiesOutgoing =
                 isTrue("verify_outgoing") || isTrue("verify_server_hostname") || isTrue("auto_encrypt.tls");
         RpcTls then = RpcTls.of(isSet("cert_file"), verifiesOutgoing, planned.isServer() && isTrue("verify_incoming"));
         report("TLS is", shown(now), shown(then), then.compareTo(now), "the CONSUL_TLS_… variables");
+        if (then == now && running.verifiesServerName() && !isTrue("verify_server_hostname")) {
+            findings.losses().add(difference("verify_server_hostname is", "on", "off", KEEP_CONFIGURATION));
+        }
+        boolean keepsHttps =
+                !running.listeners().getOrDefault("https", List.of()).isEmpty() && planned.port("https") > 0;
+        if (keepsHttps
+                && running.verifiesHttpsCallers()
+                && !new ApiExposure(planned.withGenerated()).verifiesCallers()) {
+            findings.losses().add(difference("verify_incoming for HTTPS is", "on", "off", KEEP_CONFIGURATION));
+        }
     }
 
     private void compareGossip(boolean now) {
@@ -84,8 +106,7 @@ record SecurityComparison(PlannedSettings planned, Path data, MoveFindings findi
     }
 
     private static String keep(String variables) {
-        return "to keep it, give the new task the old one's flags, configuration files and CONSUL_LOCAL_CONFIG, or set "
-                + variables;
+        return KEEP_CONFIGURATION + ", or set " + variables;
     }
 
     private static String shown(Acls acls) {

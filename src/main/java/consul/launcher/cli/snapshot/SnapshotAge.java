@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Checks in the store that the datacenter's newest snapshot is no older than the schedule allows.
 ///
@@ -28,12 +29,21 @@ public record SnapshotAge(ProtectionSetup agent, Path data, Instant now) {
 
     /// Empty if no snapshot store is configured, or its settings are invalid.
     public Optional<Observation> observe() {
+        return observe(all -> Optional.of(observe(all, agent.settings())));
+    }
+
+    /// For a store to which no launcher has written yet. Empty unless it can't be read.
+    public Optional<Observation> observeAccess() {
+        return observe(_ -> Optional.empty());
+    }
+
+    private Optional<Observation> observe(Function<List<StoredSnapshot>, Optional<Observation>> judge) {
         Settings settings = agent.settings();
         if (!new FailSafe(settings).takesSnapshots()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(observe(SnapshotStore.openWithTimeLimit(settings).list(), settings));
+            return judge.apply(SnapshotStore.openWithTimeLimit(settings).list());
         } catch (SnapshotException e) {
             return Optional.of(SNAPSHOT_ROUND.fails(String.valueOf(e.getMessage())));
         }

@@ -11,6 +11,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import okhttp3.HttpUrl;
@@ -52,16 +53,20 @@ public record NetworkInterfaces(CommandRunner runner) {
         }
     }
 
-    /// The addresses of all interfaces, except for the link-local ones of IPv6.
+    /// The addresses of the interfaces that are up, except for the link-local ones of IPv6.
     public static List<InetAddress> addresses() {
+        List<InetAddress> addresses = new ArrayList<>();
         try {
-            return NetworkInterface.networkInterfaces()
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(address -> !(address instanceof Inet6Address && address.isLinkLocalAddress()))
-                    .toList();
+            for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+                if (each.isUp()) {
+                    each.inetAddresses().forEach(addresses::add);
+                }
+            }
         } catch (SocketException e) {
-            return List.of();
+            // An interface that can't be read counts as having no address.
         }
+        addresses.removeIf(address -> address instanceof Inet6Address && address.isLinkLocalAddress());
+        return addresses;
     }
 
     /// Whether an address, IPv4 or IPv6, is one that can be listened on here.
@@ -134,7 +139,7 @@ public record NetworkInterfaces(CommandRunner runner) {
     }
 
     /// By RFC 5952, with `::` for the longest run of zeros: `2001:db8::7`, where the JDK has `2001:db8:0:0:0:0:0:7`.
-    static String shortened(Inet6Address address) {
+    public static String shortened(Inet6Address address) {
         String withoutZone = address.getHostAddress().replaceFirst("%.*", "");
         return new HttpUrl.Builder().scheme("http").host(withoutZone).build().host();
     }

@@ -22,10 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Warnings and notes about an agent that will be started. None of them stops the launch.
 ///
@@ -41,10 +39,6 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
 
     private static final List<String> SERVER_DATA =
             List.of("raft", "raft/peers.json", "raft/raft.db", "raft/wal", "raft/snapshots", "serf/remote.keyring");
-
-    /// The sections in which Consul's configuration names TLS files: the top level, or since Consul 1.12 below `tls`.
-    private static final List<String> TLS_SECTIONS =
-            List.of("", "tls.defaults.", "tls.https.", "tls.internal_rpc.", "tls.grpc.");
 
     /// All checks of an agent that will start, for `agent …` and `consul agent …` alike.
     ///
@@ -118,13 +112,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     }
 
     private void warnOfUnreadableTlsFiles() {
-        Set<String> files = new LinkedHashSet<>();
-        for (String section : TLS_SECTIONS) {
-            for (String key : List.of("ca_file", "cert_file", "key_file")) {
-                agent.explicit().value(section + key).ifPresent(files::add);
-            }
-        }
-        for (String file : files) {
+        for (String file : agent.explicit().tlsFiles()) {
             // Unlike Path.of, File takes any text.
             if (new File(file).isFile()) {
                 Optional<String> refusal = refusalToRead(Path.of(file));
@@ -178,8 +166,9 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         for (String name : names) {
             Optional<String> refusal = refusalToRead(data.resolve(name));
             if (refusal.isPresent()) {
-                diagnostics.warn(refusal.get() + WONT_START + ": give all of " + data
-                        + " to the user that it runs as ('chown -R')");
+                diagnostics.warn(
+                        refusal.get() + WONT_START + ": start the container as that file's owner, or give all of "
+                                + data + " to the user that Consul runs as ('chown -R')");
                 return;
             }
         }

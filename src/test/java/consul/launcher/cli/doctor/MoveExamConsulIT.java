@@ -4,27 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import consul.launcher.cli.CommandLine;
 import consul.launcher.contract.Needs;
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.LocalCluster.Entrypoint;
+import consul.launcher.testkit.Running.Finished;
 import consul.launcher.testkit.Subnet;
 import consul.launcher.testkit.Unchecked;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `doctor` in a second container, beside a server of the official script. `MoveConsulIT` has the forgotten settings.
-@Needs(Needs.NAMESPACES)
+@Needs({"flock", Needs.NAMESPACES})
 final class MoveExamConsulIT {
 
     private static final String ACLS = "-hcl=acl { enabled = true, default_policy = \"deny\" }";
@@ -37,16 +38,14 @@ final class MoveExamConsulIT {
 
     private final String address = Subnet.reserve().address(1);
     private final List<String> flags = new ArrayList<>(List.of("-server", "-bootstrap-expect=1", "-node=old"));
-    private final CommandLine line = new CommandLine();
+    private final Map<String, String> variables = new TreeMap<>();
 
     @AutoClose
     private LocalCluster cluster;
 
     @BeforeEach
-    void prepare() throws IOException {
+    void prepare() {
         cluster = LocalCluster.ofBuiltLauncher(directory, List.of(address));
-        Files.createDirectories(directory.resolve("proc/self"));
-        Files.copy(Path.of("/proc/self/status"), directory.resolve("proc/self/status"));
     }
 
     @Test
@@ -55,10 +54,10 @@ final class MoveExamConsulIT {
         old.awaitLog("member joined, marking health alive");
         List<Path> files = Unchecked.tree(old.data().resolve("..").normalize());
 
-        assertEquals(0, doctor(), line.out::toString);
+        Finished said = doctor().exits(0);
 
-        line.out.assertHas("no difference from the agent at http://" + address + ":8500");
-        assertFalse(line.out.has("writes"), line.out::toString);
+        assertSays(said, "no difference from the agent at http://" + address + ":8500");
+        assertFalse(said.stdout().contains("writes"), said::toString);
         assertEquals(files, Unchecked.tree(old.data().resolve("..").normalize()));
     }
 
@@ -67,11 +66,11 @@ final class MoveExamConsulIT {
         flags.add(ACLS);
         start(Entrypoint.SCRIPT);
 
-        assertEquals(0, doctor(), line.out::toString);
+        Finished said = doctor().exits(0);
 
-        line.out.assertHas("not compared: role, node name and id");
-        line.out.assertHas("not checked: ");
-        assertFalse(line.out.has("no difference"), line.out::toString);
+        assertSays(said, "not compared: role, node name and id");
+        assertSays(said, "not checked: ");
+        assertFalse(said.stdout().contains("no difference"), said::toString);
     }
 
     @Test
@@ -79,13 +78,13 @@ final class MoveExamConsulIT {
         flags.addAll(List.of(ACLS, "-datacenter=prod"));
         start(Entrypoint.SCRIPT);
         flags.removeAll(List.of(ACLS, "-datacenter=prod"));
-        line.variables.put("CONSUL_DATA_DIR", directory.resolve("empty").toString());
+        variables.put("CONSUL_DATA_DIR", directory.resolve("empty").toString());
 
-        assertEquals(1, doctor(), line.out::toString);
+        Finished said = doctor().exits(1);
 
-        line.out.assertHas("ACLs are on now, and would be off");
-        line.out.assertHas("the datacenter is prod now");
-        line.out.assertHas("doesn't have the running agent's data");
+        assertSays(said, "ACLs are on with the default policy deny now, and would be off");
+        assertSays(said, "the datacenter is prod now");
+        assertSays(said, "doesn't have the running agent's data");
     }
 
     @Test
@@ -94,14 +93,71 @@ final class MoveExamConsulIT {
         Path copy = directory.resolve("copy");
         Command.of("cp", "-a", old.data(), copy).run().exits(0);
 
-        String said = Command.of(APART, cluster.launcher(), "doctor", "agent", flags)
-                .with(old.environment())
-                .with("CONSUL_DATA_DIR", copy)
-                .run()
-                .exits(1)
-                .stdout();
+        variables.put("CONSUL_DATA_DIR", copy.toString());
 
-        assertTrue(said.contains("has only a copy"), said);
+        assertSays(doctor().exits(1), "has only a copy");
+    }
+
+    @Test
+    void findsAWeakerPolicyAndAForgottenRoleWithoutAToken() {
+        flags.add(ACLS);
+        start(Entrypoint.SCRIPT);
+        flags.clear();
+        flags.add("-hcl=acl { enabled = true }");
+        variables.put("CONSUL_SERVER", "");
+        variables.put("BOOTSTRAP_EXPECT", "");
+
+        assertSays(doctor().exits(1), "would be on with the default policy allow", "but the agent would be a client");
+    }
+
+    @Test
+    void findsTheMissingVolumesOfCertificatesAndConfiguration() {
+        start(Entrypoint.SCRIPT);
+        flags.addAll(List.of("-hcl=ca_file=\"/no/ca.pem\"", "-config-dir=/no/config"));
+
+        assertSays(doctor().exits(1), "/no/ca.pem doesn't exist", "/no/config doesn't exist");
+    }
+
+    @Test
+    void findsServicesThatTheConfigurationNoLongerDefines() {
+        flags.add("-hcl=services = [{ name = \"web\" }]");
+        start(Entrypoint.SCRIPT);
+        doctor().exits(0);
+        flags.removeLast();
+
+        assertSays(doctor().exits(1), "defines services now");
+    }
+
+    @Test
+    void findsTlsThatWouldVerifyLess() {
+        Path certificates = cluster.share("certificates");
+        var _ = ClusterSecrets.certificates(cluster.consul(), certificates, 365);
+        flags.add("""
+                -hcl=ca_file = "DIR/consul-agent-ca.pem" cert_file = "DIR/dc1-server-consul-0.pem"
+                key_file = "DIR/dc1-server-consul-0-key.pem" verify_outgoing = true ports { https = 8501 }
+                """.replace("DIR", certificates.toString()));
+        flags.add("-hcl=verify_incoming_https = true verify_server_hostname = true");
+        start(Entrypoint.SCRIPT);
+        doctor().exits(0);
+        flags.removeLast();
+
+        assertSays(doctor().exits(1), "verify_server_hostname is on now", "verify_incoming for HTTPS is on now");
+    }
+
+    @Test
+    void passesWithAStoreThatIsStillEmpty() {
+        start(Entrypoint.SCRIPT);
+        variables.put("CONSUL_SNAPSHOT_URL", cluster.share("store").toUri().toString());
+
+        assertSays(doctor().exits(0), "no difference");
+    }
+
+    @Test
+    void saysWhereTheAgentListensIfTheVariableHasAnotherPort() {
+        start(Entrypoint.SCRIPT);
+        variables.put("CONSUL_HTTP_ADDR", address + ":18500");
+
+        assertSays(doctor().exits(1), ":18500, but the agent listens at http://" + address + ":8500");
     }
 
     @Test
@@ -110,37 +166,39 @@ final class MoveExamConsulIT {
         flags.clear();
         flags.add("-dev");
 
-        assertEquals(1, doctor(), line.out::toString);
+        Finished said = doctor().exits(1);
 
-        line.out.assertHas("would start with -dev");
+        assertSays(said, "would start with -dev");
     }
 
     @Test
     void goesOnToExamineTheAgentOfAnotherLauncher() {
         start(Entrypoint.LAUNCHER);
 
-        doctor();
+        Finished said = doctor();
 
-        line.out.assertHas("no difference from the agent");
-        line.out.assertHas("answers at http://" + address);
+        assertSays(said, "no difference from the agent");
+        assertSays(said, "answers at http://" + address);
     }
 
     private LocalAgent start(Entrypoint entrypoint) {
-        Map<String, String> variables = Map.of("CONSUL_METADATA", "none", "CONSUL_RETRY_JOIN", "");
-        LocalAgent old =
-                cluster.start(entrypoint, LocalAgent.Spec.server("i-0e200000000000001", address), variables, flags);
+        Map<String, String> own = Map.of("CONSUL_METADATA", "none", "CONSUL_RETRY_JOIN", "");
+        LocalAgent old = cluster.start(entrypoint, LocalAgent.Spec.server("i-0e200000000000001", address), own, flags);
         Path members = old.data().resolve("serf/local.snapshot");
         LocalCluster.until(old::logTail, () -> old.leader().isPresent() && Files.size(members) > 0);
-        line.variables.putAll(old.environment());
-        // This command line runs no program, so it can't see whether the server has locked its data.
-        line.variables.put("PATH", directory.toString());
+        variables.putAll(old.environment());
         return old;
     }
 
-    /// It doesn't see the agent's process.
-    private int doctor() {
-        List<String> words = new ArrayList<>(flags);
-        words.addFirst("agent");
-        return line.run(directory, "", "doctor", words.toArray(String[]::new));
+    private Finished doctor() {
+        return Command.of(APART, cluster.launcher(), "doctor", "agent", flags)
+                .with(variables)
+                .run();
+    }
+
+    private static void assertSays(Finished doctor, String... texts) {
+        for (String text : texts) {
+            assertTrue(doctor.stdout().contains(text), doctor::toString);
+        }
     }
 }
