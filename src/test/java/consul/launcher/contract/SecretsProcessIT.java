@@ -79,7 +79,7 @@ final class SecretsProcessIT extends WithScenario {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @NeedsRoot
-    void needOnlyOneOfMemoryAndTheConfigurationDirectory(boolean hasMemory) {
+    void needNeitherMemoryNorTheConfigurationDirectoryToBeWritable(boolean hasMemory) {
         Path readOnly = hasMemory ? scenario.config() : Path.of("/dev/shm");
         scenario.owned(Scenario.CONSUL_UID, Scenario.CONSUL_GID)
                 .prepared("mount --bind -o ro " + readOnly + " " + readOnly)
@@ -93,13 +93,22 @@ final class SecretsProcessIT extends WithScenario {
         assertEquals(List.of(), Unchecked.list(scenario.config()));
     }
 
+    /// In exec mode nobody removes them, as after a kill.
     @Test
     @NeedsRoot
-    void areInTheConfigurationDirectoryIfMemoryIsFull() {
-        scenario.prepared("mount -t tmpfs -o size=4k tmpfs /dev/shm", "echo >/dev/shm/filler")
-                .with("CONSUL_ENCRYPT", KEY);
+    void leaveNoCopyOnTheConfigurationsVolumeIfMemoryIsFull() {
+        scenario.prepared("mount --bind -o ro /dev /dev", "mount -t tmpfs -o size=4k tmpfs /dev/shm")
+                .with("CONSUL_ENCRYPT", KEY)
+                .with("CONSUL_LAUNCHER_MODE", "exec");
 
-        assertTrue(configFiles(scenario.run("agent")).getFirst().startsWith(scenario.config()));
+        Path passed = configFiles(scenario.run("agent")).getFirst();
+
+        assertEquals(List.of(), Unchecked.list(scenario.config()));
+        assertTrue(passed.startsWith(scenario.data()) && Files.exists(passed), passed::toString);
+
+        scenario.without("CONSUL_ENCRYPT").prepared("mount -t tmpfs tmpfs /dev/shm");
+        scenario.run("agent").exits(0);
+        assertFalse(Files.exists(passed), "the next start removes it, wherever it has room itself");
     }
 
     /// Consul lets a later file win.

@@ -67,6 +67,7 @@ final class ImageContainerIT {
         added.keySet().forEach(official::remove);
         ours.keySet().removeAll(added.keySet());
         assertEquals(official, ours);
+        assertTrue(String.valueOf(added.remove(home + "run")).endsWith("1777 0:0"), "each user's secrets go there");
         // A link has no mode of its own.
         added.values().removeIf(mode -> mode.matches("link|[0-7]*[4-7][45][45] 0:0"));
         assertEquals(Map.of(), added);

@@ -21,7 +21,7 @@ final class ReadOnlyRootContainerIT {
 
     private static final String AGENT = "server";
 
-    /// Has the secrets, and stands for the bucket.
+    /// Stands for the bucket.
     private static final String MEMORY = "/dev/shm";
 
     private final AppliedModule module = AppliedModule.get();
@@ -41,10 +41,13 @@ final class ReadOnlyRootContainerIT {
             assertTrue(mounts.contains(" /tmp tmpfs "), mounts);
             String lineOfKey =
                     module.variable(AGENT, "CONSUL_TLS_KEY").lines().toList().get(1);
-            String files = server.tell("grep", "-rlF", lineOfKey, "/consul", MEMORY);
+            String files = server.tell(
+                    "find", "/consul", "/tmp", "/dev", "-type", "f", "-exec", "grep", "-lF", lineOfKey, "{}", ";");
             assertEquals(
                     List.of(),
-                    files.lines().filter(file -> !file.startsWith(MEMORY + "/")).toList());
+                    files.lines()
+                            .filter(file -> !file.startsWith("/dev/consul-launcher-"))
+                            .toList());
         }
     }
 

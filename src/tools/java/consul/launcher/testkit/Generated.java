@@ -10,12 +10,14 @@ import java.util.List;
 /// What the launcher generates for the agents with one data directory, in whatever mount namespace they were started.
 public record Generated(Path data) {
 
-    private static final Path MEMORY = Path.of("/dev/shm");
+    /// The first is used where the tests themselves run as root of a container.
+    private static final List<Path> MEMORY = List.of(Path.of("/dev"), Path.of("/dev/shm"));
 
     public List<Path> directories() {
         String suffix =
                 "-" + Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
-        return Unchecked.list(MEMORY).stream()
+        return MEMORY.stream()
+                .flatMap(place -> Unchecked.list(place).stream())
                 .filter(directory -> directory.toString().endsWith(suffix))
                 .toList();
     }
@@ -28,7 +30,7 @@ public record Generated(Path data) {
                 .resolve(name);
     }
 
-    /// A container's `/dev/shm` ends with it, but not that of this machine.
+    /// A container's memory ends with it, but not that of this machine.
     public void remove() {
         directories().forEach(Unchecked::delete);
     }

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The files that the launcher generates for one agent: its secrets, its TLS files, and the checks of a handover.
 ///
 /// They have a directory of their own, and Consul gets them by `-config-file`. So no other agent reads or overwrites
-/// them, whatever volumes it shares. The directory is in memory, and so no secret stays on a disk.
+/// them, whatever volumes it shares.
 ///
 /// @param launcherUid owns the directory, while Consul's user owns the files
 public record GeneratedFiles(Path directory, int launcherUid) {
@@ -27,20 +29,53 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     /// Enough bytes for the secrets and a bundle of authorities.
     private static final long ROOM = 1 << 20;
 
-    /// Containers may share `/dev/shm` and have the same paths, so the name includes the container's mount namespace.
-    /// Within a container, only one agent at a time has a data directory.
+    /// Stands for the mount namespace in the name of a directory that the agent's next start must find again.
+    private static final String ANY_NAMESPACE = "0";
+
+    /// The directory in the first of the [#places] that has room.
+    public static GeneratedFiles of(Path proc, int launcherUid, Path data) {
+        List<GeneratedFiles> places = places(proc, launcherUid, data);
+        return places.stream().filter(GeneratedFiles::hasRoom).findFirst().orElse(places.getLast());
+    }
+
+    /// Where an agent's directory can be, best first:
     ///
-    /// @param proc `/proc`, beside which `dev` is
-    /// @param config is used where `/dev/shm` has no room. Consul doesn't read its subdirectories
-    public static GeneratedFiles of(Path proc, int launcherUid, Path config, Path data) {
-        String agent = Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
-        String name = PREFIX + mountNamespace(proc) + "-" + launcherUid + "-" + agent;
-        Path memory = proc.resolveSibling("dev/shm");
-        Path onDisk = config.toAbsolutePath().resolve(name);
-        boolean hasRoom = Files.isWritable(memory) && memory.toFile().getUsableSpace() >= ROOM;
-        // A running agent keeps its directory, whatever room there is later.
-        boolean isInMemory = Files.exists(memory.resolve(name)) || (hasRoom && !Files.exists(onDisk));
-        return new GeneratedFiles(isInMemory ? memory.resolve(name) : onDisk, launcherUid);
+    /// 1. `/dev`, if it is a tmpfs, as an OCI runtime makes one for each container. It is private, in memory, ends
+    ///    with the container, and is writable under a read-only root. But only root may write there.
+    /// 2. A directory of the image. It is private, but on the disk of the container's layer.
+    /// 3. `/dev/shm`. It is in memory, but ECS's `ipcMode` and each Kubernetes pod share it among containers, and
+    ///    its mount looks the same either way.
+    /// 4. The data directory, which every agent can write to.
+    ///
+    /// Agents that share memory may have the same paths, so there the name includes the mount namespace. Within a
+    /// container, only one agent at a time has a data directory.
+    ///
+    /// @param proc `/proc`, beside which `dev` and `opt` are
+    public static List<GeneratedFiles> places(Path proc, int launcherUid, Path data) {
+        String agent = "-" + launcherUid + "-"
+                + Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
+        String inMemory = PREFIX + mountNamespace(proc) + agent;
+        String onDisk = PREFIX + ANY_NAMESPACE + agent;
+        Path dev = proc.resolveSibling("dev");
+        List<Path> directories = new ArrayList<>();
+        // A host's /dev is a devtmpfs, also where a container mounts it.
+        if (Mounts.read(proc)
+                .holding(dev)
+                .filter(mount -> mount.type().equals("tmpfs"))
+                .isPresent()) {
+            directories.add(dev.resolve(inMemory));
+        }
+        directories.add(proc.resolveSibling("opt/consul-launcher/run").resolve(onDisk));
+        directories.add(dev.resolve("shm").resolve(inMemory));
+        directories.add(data.toAbsolutePath().resolve(onDisk));
+        return directories.stream()
+                .map(directory -> new GeneratedFiles(directory, launcherUid))
+                .toList();
+    }
+
+    private boolean hasRoom() {
+        Path parent = directory.resolveSibling("");
+        return Files.isWritable(parent) && parent.toFile().getUsableSpace() >= ROOM;
     }
 
     private static String mountNamespace(Path proc) {
@@ -50,7 +85,7 @@ public record GeneratedFiles(Path directory, int launcherUid) {
                     .replaceAll("\\D", "");
         } catch (IOException e) {
             // A kernel without namespaces.
-            return "0";
+            return ANY_NAMESPACE;
         }
     }
 

@@ -22,6 +22,10 @@ public final class PassedSecrets implements SetupStep.Change {
         this.reader = reader;
     }
 
+    public GeneratedFiles files() {
+        return files;
+    }
+
     @Override
     public void make(CommandRunner runner) throws IOException {
         write(config);

@@ -115,7 +115,7 @@ public record SetupStep(Action action, Path path, String detail, boolean needed,
                 files.path(GeneratedFiles.SECRETS),
                 " (" + secrets + "), mode 0600" + owned(FileOwner.of(reader)),
                 true,
-                "give the container a writable /dev/shm with room, and a launcher that is root the capability CHOWN",
+                "make room there, and give a launcher that is root the capability CHOWN",
                 new PassedSecrets(files, secrets, reader));
     }
 

@@ -80,13 +80,9 @@ public record LauncherContext(
         return ProcessCredentials.read(proc.resolve("self/status"));
     }
 
-    /// Those of the agent with this data directory.
+    /// Those of a new agent with this data directory. A later call may choose another place.
     public GeneratedFiles generatedFiles(Path data) {
-        return GeneratedFiles.of(
-                proc,
-                credentials().uid(),
-                settings.container().configDirectory().value(),
-                data);
+        return GeneratedFiles.of(proc, credentials().uid(), data);
     }
 
     /// The name that Consul takes without `-node`; empty if it can't be read.

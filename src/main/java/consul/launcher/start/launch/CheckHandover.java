@@ -39,6 +39,7 @@ final class CheckHandover {
     private final LauncherContext context;
     private final Log log;
     private final CheckCopies copies;
+    private final GeneratedFiles files;
 
     private boolean areDefined;
 
@@ -47,6 +48,7 @@ final class CheckHandover {
         this.context = context;
         this.log = context.log();
         this.copies = new CheckCopies(new DataFiles(plan.dataDirectory()));
+        this.files = context.generatedFiles(plan.dataDirectory());
     }
 
     /// Call before Consul starts.
@@ -74,7 +76,7 @@ final class CheckHandover {
                 copies.keep(checks);
                 log.info("these checks keep their status until they run: " + definitions.keySet());
                 Thread.ofPlatform().daemon().name("check-handover").start(this::finishOnceRead);
-                return List.of(files().flag(GeneratedFiles.CHECKS));
+                return List.of(files.flag(GeneratedFiles.CHECKS));
             }
         } catch (IOException e) {
             log.warn("checks are critical until they run, since their status can't be passed to Consul: "
@@ -112,15 +114,11 @@ final class CheckHandover {
     private void define(Map<String, ObjectNode> definitions) throws IOException {
         ObjectNode configuration = Json.newObject();
         configuration.putArray("checks").addAll(definitions.values());
-        files().write(
-                        GeneratedFiles.CHECKS,
-                        configuration.toString(),
-                        plan.invocation().privileges());
+        files.write(
+                GeneratedFiles.CHECKS,
+                configuration.toString(),
+                plan.invocation().privileges());
         areDefined = !definitions.isEmpty();
-    }
-
-    private GeneratedFiles files() {
-        return context.generatedFiles(plan.dataDirectory());
     }
 
     private void finishOnceRead() {

@@ -71,19 +71,18 @@ final class ConsulProcess implements SupervisedCommand {
     private synchronized void renewSecrets() {
         for (SetupStep step : plan.invocation().steps()) {
             if (step.change() instanceof PassedSecrets secrets) {
-                secrets.renew(readSecrets(), context.log());
+                secrets.renew(readSecrets(secrets.files()), context.log());
             }
         }
         new TokenHandover(plan, context.log()).run();
     }
 
-    private GeneratedConfig readSecrets() {
+    private GeneratedConfig readSecrets(GeneratedFiles files) {
         Settings settings = context.settings();
         Path directory = settings.container().configDirectory().value();
         var explicit = ExplicitSettings.read(plan.agentArguments(), List.of(), directory, Optional.empty());
         var diagnostics = new Diagnostics();
         var agent = new ConfiguredAgent(settings.agent(), explicit);
-        GeneratedFiles files = context.generatedFiles(plan.dataDirectory());
         GeneratedConfig config = new SecretsPlanner(context, agent, files, diagnostics).plan();
         for (Problem problem : diagnostics.problems()) {
             context.log().warn("Consul keeps the old secret: " + problem.line());

@@ -149,11 +149,14 @@ public final class RunCommand {
         if (!plan.keepsData()) {
             return;
         }
-        GeneratedFiles files = context.generatedFiles(plan.dataDirectory());
-        try {
-            files.remove();
-        } catch (IOException e) {
-            log.warn("can't remove " + files.directory() + ": " + FileErrors.describe(e));
+        // An earlier start may have had room elsewhere.
+        int uid = context.credentials().uid();
+        for (GeneratedFiles files : GeneratedFiles.places(context.proc(), uid, plan.dataDirectory())) {
+            try {
+                files.remove();
+            } catch (IOException e) {
+                log.warn("can't remove " + files.directory() + ": " + FileErrors.describe(e));
+            }
         }
     }
 

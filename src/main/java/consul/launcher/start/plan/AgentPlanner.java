@@ -88,7 +88,7 @@ final class AgentPlanner {
 
         // What the container needs for it.
         Privileges user = container.user();
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated);
+        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, generated, files);
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
 
         // Which instance this is. Asked even after a problem was found, so that all problems are reported at once.

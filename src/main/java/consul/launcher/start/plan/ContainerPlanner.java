@@ -8,6 +8,7 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.ContainerCommand;
 import consul.launcher.host.container.GeneratedConfig;
+import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.host.container.MissingDirectory;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupPlanner;
@@ -51,7 +52,7 @@ record ContainerPlanner(
     }
 
     SetupPlanner.Plan setupForAgent(
-            ConfiguredAgent agent, Privileges user, DataLocation data, GeneratedConfig secrets) {
+            ConfiguredAgent agent, Privileges user, DataLocation data, GeneratedConfig secrets, GeneratedFiles files) {
         SetupPlanner planner = planner(user, localConfigForAgent());
         if (agent.role().isEmpty() || user instanceof Privileges.Running) {
             return SetupPlanner.Plan.NOTHING;
@@ -62,7 +63,7 @@ record ContainerPlanner(
         if (agent.role().get() == AgentRole.DEV) {
             return reported(planner.forDevAgent(data.ofConsul()));
         }
-        return reported(planner.forAgent(data.ofConsul(), secrets, context.generatedFiles(data.directory())));
+        return reported(planner.forAgent(data.ofConsul(), secrets, files));
     }
 
     SetupPlanner.Plan setupForOtherCommand(Privileges user) {

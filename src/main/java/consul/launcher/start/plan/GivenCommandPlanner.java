@@ -64,7 +64,8 @@ final class GivenCommandPlanner {
         Privileges user = container.user();
         DataLocation location = DataLocation.of(command, settings.container(), List.of());
         Path data = location.directory();
-        SetupPlanner.Plan setup = container.setupForAgent(agent, user, location, new GeneratedConfig());
+        SetupPlanner.Plan setup =
+                container.setupForAgent(agent, user, location, new GeneratedConfig(), context.generatedFiles(data));
         new RaftStoreCheck(agent, context.runner(), problems).run(data);
         if (problems.hasProblems()) {
             return problems.refuse(agent.role(), data, discovery);
