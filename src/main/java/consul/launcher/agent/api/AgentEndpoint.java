@@ -2,10 +2,12 @@ package consul.launcher.agent.api;
 
 import consul.launcher.common.http.Http;
 import consul.launcher.common.http.UnixSocketFactory;
+import consul.launcher.common.settings.ConfiguredHttps;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
 import consul.launcher.common.settings.SecuritySettings;
 import consul.launcher.common.settings.Variables;
+import consul.launcher.common.tls.AgentCredentials;
 import consul.launcher.common.tls.CertificateNames;
 import consul.launcher.common.tls.ClientCertificate;
 import consul.launcher.common.tls.Pem;
@@ -70,6 +72,15 @@ final class AgentEndpoint {
         Http http = Tls.client(authorities, certificate, address.host());
         String url = urlWithHost(address, CertificateNames.ofServers(own.getFirst()));
         return new AgentEndpoint(http, url, new ApiTokens(settings), certificate);
+    }
+
+    /// The endpoint for [RequestRoute#CONFIGURED_HTTPS].
+    static AgentEndpoint byConfiguration(Address.Tcp address, ConsulApiSettings settings) throws TlsException {
+        ConfiguredHttps https = settings.security().configuredHttps().orElseThrow();
+        var credentials = AgentCredentials.read(https.https(), https.rpc(), settings.tls());
+        Http http = credentials.client(address.host(), https.serverName());
+        String url = urlWithHost(address, https.serverName().orElse("server"));
+        return new AgentEndpoint(http, url, new ApiTokens(settings), credentials.certificate());
     }
 
     private static List<X509Certificate> certificates(SecuritySettings security, Variable<String> variable)

@@ -113,14 +113,19 @@ final class AgentTransport {
             case Address.Tcp tcp -> new Address.Tcp(tcp.https(), host, tcp.port(), tcp.path());
             case Address.Unix _ -> new Address.Tcp(settings.requiresTls(), host, ConsulApiSettings.PORT);
         };
-        if (!security().serversHaveHttps()) {
+        boolean isConfigured = security().configuredHttps().isPresent();
+        // The configuration may accept more names than the one that the user demands.
+        boolean isUsersChoice =
+                isConfigured && other.https() && settings.tls().serverName().isPresent();
+        if (!security().serversHaveHttps() || isUsersChoice) {
             return to(other, limit, RequestRoute.OTHER_HOST, Optional.empty());
         }
         Address https =
                 other.https() ? other : new Address.Tcp(true, host, security().httpsPort());
         Duration tlsLimit = Collections.max(List.of(limit, SHORTEST_TLS_TIMEOUT));
-        AgentTransport verified = to(https, tlsLimit, RequestRoute.VERIFIED_SERVER, Optional.empty());
-        return security().isStrict() ? verified : to(other, limit, RequestRoute.OTHER_HOST, Optional.of(verified));
+        RequestRoute tlsRoute = isConfigured ? RequestRoute.CONFIGURED_HTTPS : RequestRoute.VERIFIED_SERVER;
+        AgentTransport byTls = to(https, tlsLimit, tlsRoute, Optional.empty());
+        return security().isStrict() ? byTls : to(other, limit, RequestRoute.OTHER_HOST, Optional.of(byTls));
     }
 
     private AgentTransport to(
@@ -212,7 +217,7 @@ final class AgentTransport {
         return isPlain && !tokens.equals(List.of(ApiTokens.NONE));
     }
 
-    /// An agent that answers only by plain HTTP gets no token, unless the cluster is just turning TLS on. It counts as
+    /// An agent that answers only by plain HTTP gets no token, unless servers may lack HTTPS. It counts as
     /// refusing, so that callers go on to ask it what needs no token, such as its datacenter.
     private <T> ApiAnswer<T> byHttps(AgentTransport https, ApiRequest request, Attempt<T> attempt) throws IOException {
         try {
@@ -223,7 +228,7 @@ final class AgentTransport {
                 return failure;
             }
             // Consul opens both ports before it answers at either, so a server that is starting can't pass this.
-            if (security().isTurningTlsOn() && https.isPortClosed()) {
+            if (security().isHttpsOptional() && https.isPortClosed()) {
                 return withEachToken(request, attempt);
             }
             return new Refused<>(UPGRADE_REQUIRED, "no token is sent by plain HTTP, and " + failure.describe());

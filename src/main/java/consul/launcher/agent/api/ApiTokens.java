@@ -61,11 +61,12 @@ final class ApiTokens {
         return List.copyOf(tokens);
     }
 
-    /// Another server may or may not have `CONSUL_SERVER_ACCESS=strict`, so over HTTPS both recovery tokens are tried.
+    /// Another server may or may not have `CONSUL_SERVER_ACCESS=strict`, so at a verified one both recovery tokens are
+    /// tried.
     private List<String> recoveryTokens(RequestRoute route) {
         Stream<Optional<String>> tokens = switch (route) {
             case LOCAL_AGENT -> Stream.of(isStrict ? strictRecovery : recovery);
-            case OTHER_HOST -> Stream.of(recovery);
+            case OTHER_HOST, CONFIGURED_HTTPS -> Stream.of(recovery);
             case VERIFIED_SERVER -> Stream.of(strictRecovery, recovery);
         };
         return tokens.flatMap(Optional::stream).toList();
@@ -76,7 +77,7 @@ final class ApiTokens {
     private static boolean maySendManagementToken(ApiRequest request, RequestRoute route) {
         return switch (route) {
             case LOCAL_AGENT -> true;
-            case OTHER_HOST -> false;
+            case OTHER_HOST, CONFIGURED_HTTPS -> false;
             case VERIFIED_SERVER -> request.rule().equals(AclRule.OPERATOR_WRITE.text());
         };
     }

@@ -80,6 +80,7 @@ final class EndpointCache {
             case LOCAL_AGENT -> AgentEndpoint.of(tcp, withToken).with(limit);
             case OTHER_HOST -> AgentEndpoint.of(tcp, withToken);
             case VERIFIED_SERVER -> AgentEndpoint.ofServer(tcp, withToken);
+            case CONFIGURED_HTTPS -> AgentEndpoint.byConfiguration(tcp, withToken);
         };
     }
 

@@ -7,5 +7,7 @@ enum RequestRoute {
     /// tokens only to a host without HTTPS.
     OTHER_HOST,
     /// To a host that has presented a server certificate signed by the CA in `CONSUL_TLS_CA`.
-    VERIFIED_SERVER
+    VERIFIED_SERVER,
+    /// To another host's HTTPS port, with the certificates of the user's own configuration.
+    CONFIGURED_HTTPS
 }

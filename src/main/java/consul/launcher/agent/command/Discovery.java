@@ -5,9 +5,11 @@ import consul.launcher.agent.config.ConsulOption;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.ExplicitSettings.Setting;
 import consul.launcher.agent.config.JoinString;
+import consul.launcher.agent.config.TlsConfiguration;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Variables;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,17 @@ public record Discovery(
     /// For a command that joins no cluster.
     public static final Discovery NONE = new Discovery(Map.of(), List.of(), false, false, false, false, false, false);
 
+    /// For an agent with this process's working directory.
+    ///
     /// @param launcherTag `TAG_KEY` and `TAG_VALUE`, also where they become no flag of this agent
     public static Discovery of(
             ConfiguredAgent agent, Optional<AgentSettings.Tag> launcherTag, Diagnostics diagnostics) {
+        return of(agent, Path.of("").toAbsolutePath(), launcherTag, diagnostics);
+    }
+
+    /// As above, for an agent with this working directory.
+    public static Discovery of(
+            ConfiguredAgent agent, Path directory, Optional<AgentSettings.Tag> launcherTag, Diagnostics diagnostics) {
         if (!agent.isClusterMember()) {
             return NONE;
         }
@@ -55,6 +65,7 @@ public record Discovery(
         if (agent.isServer() && httpsPort != ConsulApiSettings.HTTPS_PORT) {
             implied.put(Variables.CONSUL_LAUNCHER_HTTPS_PORT.name(), Integer.toString(httpsPort));
         }
+        implied.putAll(new TlsConfiguration(explicit, directory).variables(agent.isServer()));
         List<Setting> searches = entries(explicit, agent.variables()).stream()
                 .filter(entry -> JoinString.parse(entry.value()).searchesEc2())
                 .toList();

@@ -98,7 +98,7 @@ public record ApiExposure(ExplicitSettings explicit) {
         return explicit.find("addresses.http").filter(setting -> Addresses.areLocal(setting.value()));
     }
 
-    /// The HTTPS port of a server with the TLS variables; 0 if other hosts reach only its plain API.
+    /// The HTTPS port of a server with a certificate; 0 if other hosts reach only its plain API.
     public int httpsPortOfServer() {
         String client = reasonForLoopback().isPresent() ? LOOPBACK : "0.0.0.0";
         if (Addresses.areLocal(addressesOf("https", client)) && !Addresses.areLocal(addressesOf("http", client))) {
@@ -106,6 +106,12 @@ public record ApiExposure(ExplicitSettings explicit) {
         }
         int ifUnset = explicit.isWhollyKnown() || userOfHttpsPort().isPresent() ? 0 : ConsulApiSettings.HTTPS_PORT;
         return Math.max(0, explicit.port("https", ifUnset));
+    }
+
+    /// Whether HTTPS is sure to listen at every address of the plain API.
+    boolean hasHttpsWhereverHttp() {
+        boolean isEverywhere = !Collections.disjoint(EVERY_INTERFACE, Addresses.words(addressesOf("https", LOOPBACK)));
+        return isEverywhere || (takesClientAddress("https") && takesClientAddress("http"));
     }
 
     /// The listener that is set to the usual port of HTTPS, such as `grpc`.

@@ -165,6 +165,12 @@ public final class ExplicitSettings {
         return value("-datacenter", "datacenter").orElse("dc1").toLowerCase(Locale.ROOT);
     }
 
+    /// The name that agents expect in a server's certificate, such as `server.dc1.consul`.
+    public String serverName() {
+        String domain = value("-domain", "domain").orElse("consul").replaceFirst("[.]$", "");
+        return ("server." + datacenter() + "." + domain).toLowerCase(Locale.ROOT);
+    }
+
     /// The datacenter that holds the ACLs, the config entries and the root CA. By default it is the agent's own.
     public String primaryDatacenter() {
         return value("primary_datacenter")

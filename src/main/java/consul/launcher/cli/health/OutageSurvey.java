@@ -70,7 +70,7 @@ public record OutageSurvey(TargetAgent target) {
     /// Empty if the settings of its API are wrong.
     public Optional<ConsulClient> agent() {
         try {
-            return Optional.of(target.client(target.apiSettingsOfCluster(), TIMEOUT));
+            return Optional.of(target.client(TIMEOUT));
         } catch (LaunchException | TlsException e) {
             return Optional.empty();
         }

@@ -83,7 +83,7 @@ final class StatusSurvey {
         this.settings = setup.agent().settings();
         this.data = target.dataDirectory();
         this.deadline = new Deadline(timeout);
-        this.agent = target.client(TargetAgent.apiSettings(settings), deadline.requestTimeout());
+        this.agent = target.client(deadline.requestTimeout());
     }
 
     ClusterStatus take() {

@@ -49,7 +49,8 @@ public record SecuritySettings(Environment environment) {
     static SecuritySettings from(Environment environment) {
         Map<String, String> variables = new HashMap<>(environment.variables());
         List<String> kept = new ArrayList<>(SecretSettings.names(environment));
-        kept.addAll(environment.present(Variables.CONSUL_LAUNCHER_HTTPS_PORT));
+        kept.addAll(
+                environment.present(Variables.CONSUL_LAUNCHER_HTTPS_PORT, Variables.CONSUL_LAUNCHER_CONFIGURED_HTTPS));
         variables.keySet().retainAll(kept);
         return new SecuritySettings(new Environment(variables));
     }
@@ -75,21 +76,38 @@ public record SecuritySettings(Environment environment) {
         return hasServerSecrets() && environment.valueOrDefault(Variables.CONSUL_SERVER_ACCESS) == ServerAccess.STRICT;
     }
 
-    /// Whether the TLS variables give the servers HTTPS. The others are assumed to have it if this server has.
+    /// Present if the user's own configuration, and not `CONSUL_TLS_CA`, sets up TLS with HTTPS.
+    public Optional<ConfiguredHttps> configuredHttps() {
+        if (environment.hasEitherForm(Variables.CONSUL_TLS_CA)) {
+            return Optional.empty();
+        }
+        return environment.value(Variables.CONSUL_LAUNCHER_CONFIGURED_HTTPS);
+    }
+
+    /// Whether the TLS variables or the configuration give the servers HTTPS. The others are assumed to have it if this
+    /// server has.
     public boolean serversHaveHttps() {
+        if (configuredHttps().isPresent()) {
+            return true;
+        }
         boolean isOff = environment.value(Variables.CONSUL_LAUNCHER_HTTPS_PORT).equals(Optional.of(0));
         return isStrict() || (environment.hasEitherForm(Variables.CONSUL_TLS_CA) && !isOff);
     }
 
-    /// Whether this is the first deployment that turns TLS on, in which other servers may still lack HTTPS.
-    public boolean isTurningTlsOn() {
+    /// Whether a server may still lack HTTPS, as in the first deployment that turns TLS on.
+    public boolean isHttpsOptional() {
+        return configuredHttps().map(ConfiguredHttps::isOptional).orElseGet(this::isTurningTlsOn);
+    }
+
+    private boolean isTurningTlsOn() {
         return environment.readEitherForm(Variables.CONSUL_TLS_VERIFY).value().equals(Optional.of(TlsVerify.NONE));
     }
 
     /// The HTTPS port of the other servers, which is assumed to be the same as this server's.
     public int httpsPort() {
-        return environment
-                .value(Variables.CONSUL_LAUNCHER_HTTPS_PORT)
+        return configuredHttps()
+                .map(ConfiguredHttps::port)
+                .or(() -> environment.value(Variables.CONSUL_LAUNCHER_HTTPS_PORT))
                 .filter(port -> port > 0)
                 .orElse(ConsulApiSettings.HTTPS_PORT);
     }

@@ -607,6 +607,14 @@ public final class Variables {
             .remedy("unset it")
             .addTo(ALL);
 
+    /// How other servers are asked by HTTPS, if the user's own configuration sets up TLS.
+    public static final Variable<ConfiguredHttps> CONSUL_LAUNCHER_CONFIGURED_HTTPS = declare(
+                    "CONSUL_LAUNCHER_CONFIGURED_HTTPS",
+                    ValueType.of("what the launcher has written", "{\"port\":8501}", ConfiguredHttps::parse),
+                    Part.STARTER)
+            .remedy("unset it")
+            .addTo(ALL);
+
     /// The tag in `-retry-join` if it isn't that of `TAG_KEY` and `TAG_VALUE`.
     public static final Variable<String> CONSUL_LAUNCHER_OTHER_TAG =
             declare("CONSUL_LAUNCHER_OTHER_TAG", ValueTypes.TEXT, Part.STARTER).addTo(ALL);

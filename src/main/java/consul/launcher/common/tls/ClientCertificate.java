@@ -25,15 +25,22 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
     /// The extended key usages `clientAuth` and `anyExtendedKeyUsage` (RFC 5280).
     private static final Set<String> CLIENT_USAGES = Set.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
 
+    private static final String SET_VARIABLES = "set CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY";
+    private static final String CORRECT_VARIABLE = "correct CONSUL_CLIENT_CERT";
+
     private final String name;
     private final List<X509Certificate> chain;
 
     /// Null if no certificate is configured.
     private final @Nullable PrivateKey key;
 
+    /// What to do if the agent objects.
+    private final String remedy;
+
     private @Nullable String fault;
 
-    private ClientCertificate(String name, List<X509Certificate> chain, @Nullable PrivateKey key) {
+    private ClientCertificate(String name, List<X509Certificate> chain, @Nullable PrivateKey key, String remedy) {
+        this.remedy = remedy;
         this.name = name;
         this.chain = chain;
         this.key = key;
@@ -43,7 +50,7 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
         Optional<Path> certificate = settings.certificate();
         Optional<Path> key = settings.key();
         if (certificate.isEmpty() && key.isEmpty()) {
-            return new ClientCertificate("", List.of(), null);
+            return none(SET_VARIABLES);
         }
         if (certificate.isEmpty() || key.isEmpty()) {
             String missing = key.isEmpty() ? "CONSUL_CLIENT_KEY" : "CONSUL_CLIENT_CERT";
@@ -57,7 +64,40 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
     public static ClientCertificate ofServer(List<X509Certificate> chain, String keyText) throws TlsException {
         PrivateKey key =
                 Pem.privateKey(keyText, "CONSUL_TLS_KEY", chain.getFirst().getPublicKey());
-        return new ClientCertificate("the certificate in CONSUL_TLS_CERT", chain, key);
+        return new ClientCertificate("the certificate in CONSUL_TLS_CERT", chain, key, CORRECT_VARIABLE);
+    }
+
+    /// The first certificate of the agent's listeners that is fit for a client of these authorities, or else the last.
+    /// Files that can't be read matter only if a server asks for a certificate.
+    static ClientCertificate ofAgent(List<ListenerFiles> listeners, List<X509Certificate> authorities) {
+        List<Principal> issuers = authorities.stream()
+                .<Principal>map(X509Certificate::getSubjectX500Principal)
+                .toList();
+        ClientCertificate last = none(SET_VARIABLES);
+        for (ListenerFiles files : listeners) {
+            if (files.certificate().isEmpty() || files.key().isEmpty()) {
+                continue;
+            }
+            last = ofAgent(files.certificate().get(), files.key().get());
+            if (last.isSignedByOneOf(issuers) && last.defect().isEmpty()) {
+                break;
+            }
+        }
+        return last;
+    }
+
+    private static ClientCertificate ofAgent(Path certificateFile, Path keyFile) {
+        try {
+            List<X509Certificate> chain = Pem.certificates(certificateFile);
+            PrivateKey key = keyOf(chain, certificateFile, keyFile);
+            return new ClientCertificate("the certificate in " + certificateFile, chain, key, SET_VARIABLES);
+        } catch (TlsException e) {
+            return none(e.getMessage() + "; let the launcher's user read it, or " + SET_VARIABLES);
+        }
+    }
+
+    private static ClientCertificate none(String remedy) {
+        return new ClientCertificate("", List.of(), null, remedy);
     }
 
     private static ClientCertificate read(Path certificateFile, Path keyFile) throws TlsException {
@@ -68,15 +108,21 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
             throw e.naming("CONSUL_CLIENT_CERT");
         }
         try {
-            PublicKey publicKey = chain.getFirst().getPublicKey();
-            PrivateKey key = Pem.privateKey(keyFile, publicKey);
-            if (!Pem.isPair(key, publicKey)) {
-                throw new TlsException(keyFile + " is not the key of the first certificate in " + certificateFile);
-            }
-            return new ClientCertificate("the certificate in " + certificateFile, chain, key);
+            PrivateKey key = keyOf(chain, certificateFile, keyFile);
+            return new ClientCertificate("the certificate in " + certificateFile, chain, key, CORRECT_VARIABLE);
         } catch (TlsException e) {
             throw e.naming("CONSUL_CLIENT_KEY");
         }
+    }
+
+    private static PrivateKey keyOf(List<X509Certificate> chain, Path certificateFile, Path keyFile)
+            throws TlsException {
+        PublicKey publicKey = chain.getFirst().getPublicKey();
+        PrivateKey key = Pem.privateKey(keyFile, publicKey);
+        if (!Pem.isPair(key, publicKey)) {
+            throw new TlsException(keyFile + " is not the key of the first certificate in " + certificateFile);
+        }
+        return key;
     }
 
     /// Returns the fault of the last handshake, and clears it.
@@ -90,15 +136,14 @@ public final class ClientCertificate extends X509ExtendedKeyManager {
     public synchronized @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, Socket socket) {
         if (key == null) {
-            fault = "the agent asks for a client certificate: set CONSUL_CLIENT_CERT and CONSUL_CLIENT_KEY";
+            fault = "the agent asks for a client certificate: " + remedy;
             return null;
         }
         if (issuers != null && issuers.length > 0 && !isSignedByOneOf(List.of(issuers))) {
-            fault = name + " is signed by an authority that the agent doesn't trust; correct CONSUL_CLIENT_CERT";
+            fault = name + " is signed by an authority that the agent doesn't trust; " + remedy;
             return null;
         }
-        fault = defect().map(defect -> name + " " + defect + "; correct CONSUL_CLIENT_CERT")
-                .orElse(null);
+        fault = defect().map(defect -> name + " " + defect + "; " + remedy).orElse(null);
         return List.of(keyTypes).contains(key.getAlgorithm()) ? ALIAS : null;
     }
 

@@ -31,11 +31,15 @@ public final class Tls {
             return client(authorities(settings), own, host);
         }
         // CONSUL_HTTP_SSL_VERIFY=false also skips the check of the name, as in Consul's own tools.
+        return unverifiedClient(own, host);
+    }
+
+    static Http unverifiedClient(ClientCertificate own, String host) throws TlsException {
         return new Http(
                 builder(new ServedCertificate.ChainRecorder(), own, host).hostnameVerifier((_, _) -> true));
     }
 
-    /// As above, but trusts these CAs. If the list is empty, the JVM's trust store is used.
+    /// Trusts these CAs. If the list is empty, the JVM's trust store is used.
     public static Http client(List<? extends Certificate> authorities, ClientCertificate own, String host)
             throws TlsException {
         return new Http(builder(trust(authorities), own, host));
@@ -45,6 +49,12 @@ public final class Tls {
     public static Http clientOfAnyServer(List<? extends Certificate> authorities, ClientCertificate own, String host)
             throws TlsException {
         return new Http(builder(trust(authorities), own, host).hostnameVerifier((_, session) -> isServer(session)));
+    }
+
+    /// As above, but accepts any name.
+    static Http clientOfAnyName(List<? extends Certificate> authorities, ClientCertificate own, String host)
+            throws TlsException {
+        return new Http(builder(trust(authorities), own, host).hostnameVerifier((_, _) -> true));
     }
 
     private static boolean isServer(SSLSession session) {
@@ -85,8 +95,8 @@ public final class Tls {
         }
     }
 
-    private static List<Certificate> authorities(TlsFiles settings) throws TlsException {
-        List<Certificate> all = new ArrayList<>();
+    static List<X509Certificate> authorities(TlsFiles settings) throws TlsException {
+        List<X509Certificate> all = new ArrayList<>();
         if (settings.authority().isPresent()) {
             try {
                 all.addAll(Pem.certificates(settings.authority().get()));

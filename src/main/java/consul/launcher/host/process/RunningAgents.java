@@ -37,6 +37,14 @@ public final class RunningAgents {
             }
         }
 
+        /// Its working directory. Root without SYS_PTRACE may not read that of another user's process, so that of its
+        /// parent stands in for it, or else this process's own.
+        public Path workingDirectory() {
+            return workingDirectoryOf(process)
+                    .or(() -> parentOf(process).flatMap(RunningAgents::workingDirectoryOf))
+                    .orElse(Path.of("").toAbsolutePath());
+        }
+
         /// Whether a launcher is among its ancestors.
         public boolean isSupervised() {
             return ancestors.stream().anyMatch(words -> words.contains(LAUNCHER_MAIN));
@@ -140,6 +148,14 @@ public final class RunningAgents {
     /// Empty for a process that is gone, or whose parent is outside the container.
     private static Optional<Path> parentOf(Path process) {
         return KernelFile.field(process.resolve("status"), PARENT).map(process::resolveSibling);
+    }
+
+    private static Optional<Path> workingDirectoryOf(Path process) {
+        try {
+            return Optional.of(Files.readSymbolicLink(process.resolve("cwd")));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isProcess(Path entry) {

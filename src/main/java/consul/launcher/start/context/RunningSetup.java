@@ -54,7 +54,8 @@ public record RunningSetup(ProtectionSetup agent, Observations observed) {
     private static RunningSetup of(Agent process, Settings variables) {
         List<String> arguments = TargetAgent.definingArguments(process);
         ConfiguredAgent configured = TargetAgent.configurationOf(process);
-        Discovery discovery = Discovery.of(configured, variables.agent().tag(), new Diagnostics());
+        Discovery discovery = Discovery.of(
+                configured, process.workingDirectory(), variables.agent().tag(), new Diagnostics());
         Path data = ExplicitSettings.dataDirectory(arguments)
                 .orElse(variables.container().dataDirectory().value());
 

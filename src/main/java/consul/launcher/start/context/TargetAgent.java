@@ -9,9 +9,11 @@ import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.TlsConfiguration;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
+import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.TlsException;
@@ -55,17 +57,29 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
 
     /// As above, with what follows from the running agent's configuration, such as the other servers' HTTPS port.
     public ConsulApiSettings apiSettingsOfCluster() {
-        Discovery discovery = process()
-                .map(agent -> Discovery.of(configurationOf(agent), Optional.empty(), new Diagnostics()))
-                .orElse(Discovery.NONE);
-        return apiSettings(settings.with(discovery.implied()));
+        Map<String, String> implied = process()
+                .map(agent -> Discovery.of(
+                        configurationOf(agent), agent.workingDirectory(), Optional.empty(), new Diagnostics()))
+                .map(Discovery::implied)
+                .orElseGet(this::httpsByConfigurationDirectory);
+        return apiSettings(settings.with(implied));
+    }
+
+    /// For an agent whose process can't be seen, as from a container that only shares its network and its volumes.
+    private Map<String, String> httpsByConfigurationDirectory() {
+        ContainerSettings container = settings.container();
+        var explicit = ExplicitSettings.read(
+                List.of(), List.of(), container.configDirectory().value(), container.localConfig());
+        boolean isServer = new ConfiguredAgent(settings.agent(), explicit).isServer();
+        return new TlsConfiguration(explicit, Path.of("").toAbsolutePath()).variables(isServer);
     }
 
     /// @throws LaunchException as [#apiSettings] does
     public ConsulClient client(Duration timeout) throws TlsException {
-        return client(apiSettings(settings), timeout);
+        return client(apiSettingsOfCluster(), timeout);
     }
 
+    /// As above, for a caller that asks only the local agent.
     public ConsulClient client(ConsulApiSettings api, Duration timeout) throws TlsException {
         return new ConsulClient(ApiLocator.api(api, arguments()), api, timeout);
     }

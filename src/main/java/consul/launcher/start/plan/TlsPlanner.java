@@ -21,7 +21,6 @@ import consul.launcher.host.container.GeneratedFiles;
 import consul.launcher.start.context.LauncherContext;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -177,10 +176,6 @@ final class TlsPlanner {
     /// The name that agents expect in a server's certificate. Empty if a file that may set it can't be read.
     private Optional<String> serverName() {
         ExplicitSettings explicit = draft.agent().explicit();
-        if (!explicit.isComplete()) {
-            return Optional.empty();
-        }
-        String domain = explicit.value("-domain", "domain").orElse("consul").replaceFirst("[.]$", "");
-        return Optional.of(("server." + explicit.datacenter() + "." + domain).toLowerCase(Locale.ROOT));
+        return explicit.isComplete() ? Optional.of(explicit.serverName()) : Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.host.process.RunningAgents.Agent;
 import java.io.IOException;
@@ -12,8 +13,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +131,31 @@ final class TargetAgentTest {
                 new CommandLine().context(directory, directory, "").settings(), directory, List.of(agent));
 
         assertEquals(port, target.apiSettingsOfCluster().security().httpsPort());
+    }
+
+    @Test
+    void findsRelativeCertificatesInTheAgentsWorkingDirectory() throws IOException {
+        Files.createSymbolicLink(directory.resolve("cwd"), Path.of("/of/consul"));
+        var agent = new Agent(directory, List.of("-hcl", "ca_file=\"tls/ca.pem\""), List.of());
+        var target = new TargetAgent(
+                new CommandLine().context(directory, directory, "").settings(), directory, List.of(agent));
+
+        assertEquals(
+                Optional.of(Path.of("/of/consul/tls/ca.pem")),
+                target.apiSettingsOfCluster()
+                        .security()
+                        .configuredHttps()
+                        .flatMap(it -> it.rpc().authorities()));
+    }
+
+    @Test
+    void takesHttpsFromTheConfigurationDirectoryIfItSeesNoAgent() throws IOException, TlsException {
+        write("config/tls.hcl", "server=true cert_file=\"/own.pem\" ports{https=9501}");
+        var command = new CommandLine();
+        command.variables.put("CONSUL_CONFIG_DIR", directory.resolve("config").toString());
+        var target = new TargetAgent(command.context(directory, directory, "").settings(), directory, List.of());
+
+        assertEquals(9501, target.client(Duration.ofSeconds(1)).security().httpsPort());
     }
 
     private TargetAgent agentsAt(String... addresses) {
