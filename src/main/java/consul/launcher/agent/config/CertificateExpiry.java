@@ -109,9 +109,9 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
 
     /// Empty if the user's configuration names none.
     private Optional<String> file(String listener, String key) {
-        return Stream.of("tls." + listener + ".", "tls.defaults.", "")
-                .flatMap(section -> configuration.value(section + key).stream())
-                .findFirst()
+        return configuration
+                .findForTls(listener, key)
+                .map(ExplicitSettings.Setting::value)
                 .filter(file -> !file.isEmpty() && !GeneratedFiles.includes(file));
     }
 

@@ -317,6 +317,14 @@ public final class ExplicitSettings {
         return layers.stream().flatMap(layer -> layer.files().stream()).toList();
     }
 
+    /// A key of TLS for one listener, such as `https`. The listener's own key beats the default, and that beats the key
+    /// of the layout before Consul 1.12, in whatever file.
+    Optional<Setting> findForTls(String listener, String key) {
+        return Stream.of("tls." + listener + ".", "tls.defaults.", "")
+                .flatMap(section -> find(section + key).stream())
+                .findFirst();
+    }
+
     /// The authorities, certificates and keys that are named for TLS, at the top level or since Consul 1.12 below
     /// `tls`.
     public List<String> tlsFiles() {

@@ -7,7 +7,6 @@ import consul.launcher.common.tls.ListenerFiles;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// TLS in an agent's configuration, in the layouts before and since Consul 1.12.
 ///
@@ -52,7 +51,7 @@ public record TlsConfiguration(ExplicitSettings explicit, Path workingDirectory)
     }
 
     private boolean isOn(String key) {
-        return setting("internal_rpc", key)
+        return explicit.findForTls("internal_rpc", key)
                 .filter(ExplicitSettings.Setting::isTrue)
                 .isPresent();
     }
@@ -65,16 +64,9 @@ public record TlsConfiguration(ExplicitSettings explicit, Path workingDirectory)
     }
 
     private Optional<Path> file(String listener, String key) {
-        return setting(listener, key)
+        return explicit.findForTls(listener, key)
                 .map(ExplicitSettings.Setting::value)
                 .filter(name -> !name.isEmpty() && !name.contains("\0"))
                 .map(workingDirectory::resolve);
-    }
-
-    /// A listener's own key beats the default, and that beats the key of the old layout, in whatever file.
-    private Optional<ExplicitSettings.Setting> setting(String listener, String key) {
-        return Stream.of("tls." + listener + ".", "tls.defaults.", "")
-                .flatMap(section -> explicit.find(section + key).stream())
-                .findFirst();
     }
 }
