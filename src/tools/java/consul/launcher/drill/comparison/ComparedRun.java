@@ -5,6 +5,7 @@ import consul.launcher.drill.load.Caller;
 import consul.launcher.drill.load.Caller.Route;
 import consul.launcher.drill.load.KnownService.Verdict;
 import consul.launcher.drill.load.Probe;
+import consul.launcher.drill.load.WriteLoad;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.Dns;
 import consul.launcher.testkit.Eventually;

@@ -1,5 +1,6 @@
 package consul.launcher.drill.comparison;
 
+import consul.launcher.drill.load.LockLoad;
 import java.util.Locale;
 
 /// Something that is measured: one row of the comparison.

@@ -2,6 +2,7 @@ package consul.launcher.drill.comparison;
 
 import consul.launcher.drill.comparison.Figure.Losses;
 import consul.launcher.drill.load.Caller;
+import consul.launcher.drill.load.LockLoad;
 import consul.launcher.drill.stage.Stage;
 import consul.launcher.testkit.LocalAgent;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-/// The applications that register services and look them up while a scenario plays.
+/// The applications that write, hold locks, register services and look them up while a scenario plays.
 @NullMarked
 package consul.launcher.drill.load;
 

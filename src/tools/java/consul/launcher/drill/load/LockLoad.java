@@ -1,4 +1,4 @@
-package consul.launcher.drill.comparison;
+package consul.launcher.drill.load;
 
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -10,12 +10,12 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /// Processes of `consul lock` that each hold a lock of their own, until they lose it or this is closed.
-final class LockLoad implements AutoCloseable {
+public final class LockLoad implements AutoCloseable {
 
-    static final int HOLDERS = 8;
+    public static final int HOLDERS = 8;
 
     /// The TTL that `consul lock` gives its session. It renews the session after half of that.
-    static final Duration TTL = Duration.ofSeconds(15);
+    public static final Duration TTL = Duration.ofSeconds(15);
 
     /// The time between two starts, which spreads the renewals evenly.
     private static final Duration PACE = TTL.dividedBy(2L * HOLDERS);
@@ -23,14 +23,14 @@ final class LockLoad implements AutoCloseable {
     private final LocalCluster cluster;
     private final List<Running> holders = new ArrayList<>();
 
-    LockLoad(LocalCluster cluster) {
+    public LockLoad(LocalCluster cluster) {
         this.cluster = cluster;
     }
 
     /// Returns when all locks are held.
     ///
     /// @param agents each gets a holder in turn
-    void acquireAt(List<LocalAgent> agents) {
+    public void acquireAt(List<LocalAgent> agents) {
         for (int i = 0; i < HOLDERS; i++) {
             holders.add(startHolder(agents.get(i % agents.size())));
             LockSupport.parkNanos(PACE.toNanos());
@@ -49,7 +49,7 @@ final class LockLoad implements AutoCloseable {
     }
 
     /// A holder that has lost its lock says so, and ends its command.
-    long lost() {
+    public long lost() {
         return holders.stream()
                 .filter(holder -> !holder.isAlive() || holder.stdoutSoFar().contains("Lock lost"))
                 .count();

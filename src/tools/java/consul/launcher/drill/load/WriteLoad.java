@@ -1,4 +1,4 @@
-package consul.launcher.drill.comparison;
+package consul.launcher.drill.load;
 
 import consul.launcher.testkit.LocalAgent;
 import java.net.HttpURLConnection;
@@ -12,10 +12,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// Writes through one client until it is closed. A write doesn't wait for the one before it, and isn't repeated.
-final class WriteLoad implements AutoCloseable {
+public final class WriteLoad implements AutoCloseable {
 
     /// Lists the keys that the cluster has of all loads. By default a former leader may answer from its past.
-    static final String STORED_KEYS = "/v1/kv/load/?keys&consistent";
+    public static final String STORED_KEYS = "/v1/kv/load/?keys&consistent";
 
     /// Also the shortest time without a write that can be measured.
     private static final Duration PACE = Duration.ofMillis(100);
@@ -31,7 +31,7 @@ final class WriteLoad implements AutoCloseable {
     private long longestGap;
     private int failures;
 
-    WriteLoad(LocalAgent client) {
+    public WriteLoad(LocalAgent client) {
         this.client = client;
         var _ = clock.scheduleAtFixedRate(
                 () -> threads.execute(this::write), 0, PACE.toMillis(), TimeUnit.MILLISECONDS);
@@ -56,20 +56,24 @@ final class WriteLoad implements AutoCloseable {
         }
     }
 
-    synchronized Duration longestGap() {
+    public synchronized Duration longestGap() {
         return Duration.ofNanos(longestGap);
     }
 
-    synchronized boolean hasSucceeded() {
+    public synchronized boolean hasSucceeded() {
         return !acknowledged.isEmpty();
     }
 
     /// How many acknowledged writes are missing in an answer to [#STORED_KEYS].
-    synchronized long lost(String storedKeys) {
+    public synchronized long lost(String storedKeys) {
         return acknowledged.stream().filter(key -> !storedKeys.contains(key)).count();
     }
 
-    synchronized int failures() {
+    public synchronized int acknowledged() {
+        return acknowledged.size();
+    }
+
+    public synchronized int failures() {
         return failures;
     }
 
