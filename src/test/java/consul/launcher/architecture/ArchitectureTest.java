@@ -97,6 +97,7 @@ final class ArchitectureTest {
             "drill.comparison",
             "drill.fault",
             "drill.history",
+            "drill.route",
             "drill");
 
     private static final JavaClasses MAIN = new ClassFileImporter()

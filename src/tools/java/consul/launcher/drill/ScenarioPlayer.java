@@ -11,6 +11,7 @@ import consul.launcher.drill.fault.RecoveryFaults;
 import consul.launcher.drill.fault.RestoreFaults;
 import consul.launcher.drill.fault.RestoreRaces;
 import consul.launcher.drill.history.HistoryDrill;
+import consul.launcher.drill.route.RouteDrill;
 import consul.launcher.drill.scenario.AlarmDrill;
 import consul.launcher.drill.scenario.ClientDrill;
 import consul.launcher.drill.scenario.FailoverDrill;
@@ -51,6 +52,11 @@ record ScenarioPlayer(Scenario scenario, Stage stage) {
             case FAILOVER_1 -> new FailoverDrill(stage).play(1);
             case FAILOVER_2 -> new FailoverDrill(stage).play(2);
             case FAILOVER_5 -> new FailoverDrill(stage).play(5);
+            case ROUTE, ROUTE_NO_STORE -> {
+                try (RouteDrill drill = new RouteDrill(stage, /* hasStore= */ scenario == Scenario.ROUTE)) {
+                    drill.play();
+                }
+            }
             default -> playOfGroup();
         }
     }

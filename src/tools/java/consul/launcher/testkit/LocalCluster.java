@@ -320,10 +320,14 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private Running.Finished runOnPath(LocalAgent agent, Object... words) {
+        return commandBeside(agent, words).run();
+    }
+
+    /// Any command in the agent's place, with its variables and its programs.
+    public Command commandBeside(LocalAgent agent, Object... words) {
         return commandOn(agent.spec(), words)
                 .with(agent.environment())
-                .before(launcherOf(agent.spec()).resolveSibling(""))
-                .run();
+                .before(launcherOf(agent.spec()).resolveSibling(""));
     }
 
     /// The variables of an agent that outlives all others: it joins whatever runs at these addresses, since Consul

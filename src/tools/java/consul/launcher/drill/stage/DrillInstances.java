@@ -83,7 +83,7 @@ public final class DrillInstances {
     public LocalAgent launch() {
         int number = next++;
         LocalAgent.Spec spec = serverSpec(number);
-        if (Scenario.alarms().contains(scenario)) {
+        if (scenario.hasThreeZones()) {
             spec = spec.inZone("eu-central-1" + "abc".charAt(number % 3));
         }
         String group = "tag:aws:autoscaling:groupName="

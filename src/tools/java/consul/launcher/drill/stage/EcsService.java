@@ -13,6 +13,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// Plays ECS for the agents of one service, one task on each instance. The scheduler's rules are those of AWS's
 /// developer guide, the others those of the ECS container agent 1.105:
@@ -22,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// - A task whose check fails `retries` times in a row is stopped and replaced.
 /// - A container that ends is restarted in its task if its `restartPolicy` says so. Otherwise the task is replaced.
 /// - A deployment stops an old task while enough others are healthy: `minimumHealthyPercent`, rounded up.
+/// - A deployment doesn't stop a protected task.
 /// - A stop is TERM, and KILL after `stopTimeout`. When the instance shuts down, KILL comes after 10 s.
 /// - A daemon is stopped together with the instance's last application.
 ///
@@ -61,6 +64,7 @@ public final class EcsService implements AutoCloseable {
     private final Map<LocalAgent.Spec, LocalAgent> containers = new ConcurrentHashMap<>();
     private final Map<LocalAgent.Spec, Integer> healthyRevisions = new HashMap<>();
     private final List<LocalAgent> replaced = new CopyOnWriteArrayList<>();
+    private final Set<LocalAgent.Spec> protectedTasks = ConcurrentHashMap.newKeySet();
     private final Random random = new Random(1);
 
     private volatile int revision;
@@ -131,6 +135,31 @@ public final class EcsService implements AutoCloseable {
         isHalted = true;
     }
 
+    /// Keeps deployments from stopping the task on this instance, until it is released.
+    public void protect(LocalAgent.Spec instance) {
+        protectedTasks.add(instance);
+    }
+
+    public void release(LocalAgent.Spec instance) {
+        protectedTasks.remove(instance);
+    }
+
+    /// Stops all tasks at once, as a desired count of 0 does. Returns when they have ended.
+    public void scaleToZero() {
+        close();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            containers.values().forEach(task -> threads.execute(() -> task.stop(template.stopTimeout())));
+        }
+        stage.report().note("all tasks are stopped");
+    }
+
+    /// Starts a task on each instance again.
+    public void scaleUp() {
+        for (LocalAgent stopped : List.copyOf(containers.values())) {
+            adopt(stage.instances().restart(stopped, template.environment()));
+        }
+    }
+
     /// Whether each instance has a healthy task of the newest deployment.
     public boolean isDeployed() {
         return healthyTasksOf(revision) >= instances.size();
@@ -147,7 +176,8 @@ public final class EcsService implements AutoCloseable {
         awaitHealthy(instances.size());
     }
 
-    private void awaitHealthy(int count) {
+    /// Waits for so many healthy tasks of the newest deployment.
+    public void awaitHealthy(int count) {
         stage.until(count + " healthy tasks of the newest deployment", () -> healthyTasksOf(revision) >= count);
     }
 
@@ -259,7 +289,7 @@ public final class EcsService implements AutoCloseable {
 
     /// If so, the task no longer counts as healthy.
     private synchronized boolean mayDeploy(LocalAgent task, int started) {
-        if (isHalted) {
+        if (isHalted || protectedTasks.contains(task.spec())) {
             return false;
         }
         int others = healthyRevisions.size() - (healthyRevisions.containsKey(task.spec()) ? 1 : 0);

@@ -110,6 +110,8 @@ public enum Scenario {
     FAILOVER_1("with raft_multiplier 1: counts elections under load, then measures the loss of the leader"),
     FAILOVER_2("the same with raft_multiplier 2, the templates': the median loss is at most 5 s"),
     FAILOVER_5("the same with raft_multiplier 5, Consul's default"),
+    ROUTE("by the manual's commands, the script's cluster is moved, upgraded and taken back, with a snapshot store"),
+    ROUTE_NO_STORE("the same without a store"),
     ALARMS_OUTAGE("2 of 3 servers are lost: the alarms of no leader and of a waiting plan are raised, and clear"),
     ALARMS_LOSS("all servers are lost: silence, then a waiting restore"),
     ALARMS_TOLERANCE("a server isn't replaced for a quarter of an hour"),
@@ -177,12 +179,22 @@ public enum Scenario {
                 || EnumSet.of(LAST_COPY, IPV6, HISTORY).contains(this);
     }
 
+    private boolean isRoute() {
+        return this == ROUTE || this == ROUTE_NO_STORE;
+    }
+
+    /// Whether its servers are in three zones, without which `status` warns.
+    boolean hasThreeZones() {
+        return isRoute() || alarms().contains(this);
+    }
+
     /// Whether it measures how long writes stop, which needs Consul's default timing.
     public boolean measuresWrites() {
         return isReplacement()
                 || this == ECS_DEPLOYMENT
                 || this == DISK_VERSUS_SCRIPT
                 || this == ALARMS_DEPLOYMENT
+                || isRoute()
                 || EnumSet.range(ROLLING_RESTART, MOVE_BACK).contains(this);
     }
 
@@ -202,7 +214,9 @@ public enum Scenario {
                         ECS_STANDBY,
                         ECS_STANDBY_BAD,
                         RESTORED_LOCKS,
-                        RESTORED_LOCKS_PLAIN)
+                        RESTORED_LOCKS_PLAIN,
+                        ROUTE,
+                        ROUTE_NO_STORE)
                 .contains(this);
     }
 
@@ -223,7 +237,9 @@ public enum Scenario {
                         NETWORK_VERSUS_SCRIPT,
                         FAILOVER_1,
                         FAILOVER_2,
-                        FAILOVER_5)
+                        FAILOVER_5,
+                        ROUTE,
+                        ROUTE_NO_STORE)
                 .contains(this);
     }
 

@@ -120,6 +120,12 @@ public record ServiceTemplate(
                 minimumHealthyPercent);
     }
 
+    /// The same for a service of one task, which a deployment may always stop.
+    public ServiceTemplate forOneTask() {
+        return new ServiceTemplate(
+                environment, check, interval, timeout, startPeriod, retries, stopTimeout, restartAttemptPeriod, 0);
+    }
+
     /// For how long the check of a task that was healthy may fail.
     public Duration patience() {
         return interval.multipliedBy(retries);
