@@ -50,6 +50,7 @@ jobs:
           - bin/drill --all --except ecs-versus-script --check
           - bin/drill --faults --check
           - bin/drill --alarms --check
+          - bin/drill --scenario route --scenario route-no-store --check
           # A benchmark: without --check it fails on lost writes and wrong answers, and only reports its times.
           - bin/drill --scenario ecs-versus-script
     uses: ./.github/workflows/run.yml
