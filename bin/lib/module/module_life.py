@@ -233,6 +233,7 @@ class Life:
         require(self.ecs.by_name["new-server"].get("propagateTags") == "SERVICE", "the tasks lack them")
 
     def a_new_cluster_restores_from_the_kept_bucket(self) -> None:
+        self.delete_owner_of_store()
         with self.agents("new", "restoring") as agents:
             agents.restore_by_hand()
             require(agents.output_on_server("consul", "kv", "get", "kept") == "state", "the key has another value")
@@ -241,6 +242,7 @@ class Life:
         script = WORK / "user-data"
         script.write_text(self.new.output("dns"))
         words = ["bin/lib/module/resolve-on-instance", str(script), "consul.service.consul", "vpc.example"]
+        self.delete_owner_of_store()
         with self.agents("new", "resolving") as agents:
             agents.restore_by_hand()
             found = agents.output_of(lambda: subprocess.run(words, capture_output=True, text=True, check=False))
@@ -414,6 +416,12 @@ class Life:
 
     def has_snapshots(self) -> bool:
         return any(each["Key"].endswith(".snap") for each in aws("s3").list_objects_v2(Bucket=self.bucket).get("Contents", []))
+
+    def delete_owner_of_store(self) -> None:
+        """The manual's step before a restore by hand, if EC2 can't show that the store's cluster is lost."""
+        for each in aws("s3").list_objects_v2(Bucket=self.bucket)["Contents"]:
+            if each["Key"].rpartition("/")[2] == "cluster":
+                aws("s3").delete_object(Bucket=self.bucket, Key=each["Key"])
 
     def is_private(self) -> bool:
         s3 = aws("s3")
