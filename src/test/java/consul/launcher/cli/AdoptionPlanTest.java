@@ -108,6 +108,18 @@ final class AdoptionPlanTest {
         launcher.out.assertHas("the argument -node renames this server from a");
     }
 
+    /// As on the way back from an upgrade. A copy of another server's disk has that server's address.
+    @ParameterizedTest
+    @CsvSource({"10.0.0.9, a", "10.0.0.1, " + INSTANCE})
+    void keepsTheNameOfAServerWhoseRaftDataWasSetAside(String address, String name) {
+        write("data/node-id", "0a0a0a0a-0000-4000-8000-000000000001");
+        write("data/serf/local.snapshot", "alive: a " + address + ":8301\nalive: b 10.0.0.2:8301\n");
+
+        plan("agent", "-server");
+
+        launcher.out.assertHas("-node=" + name + " ");
+    }
+
     @Test
     void namesAServerWithoutRaftDataAfterItsInstance() {
         write("data/serf/local.snapshot", "alive: a 10.0.0.9:8301\n");

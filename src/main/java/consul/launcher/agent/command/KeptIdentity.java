@@ -8,10 +8,13 @@ import consul.launcher.agent.data.StoredNode;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Sourced;
 import consul.launcher.host.metadata.Identity;
+import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decides whether an agent keeps the node name that is recorded in its data directory, and warns if its settings
 /// contradict that data.
@@ -36,10 +39,10 @@ final class KeptIdentity {
         this.givenName = explicit.find(ConsulOption.NODE);
     }
 
-    /// The name that a server keeps; empty if it has no raft data, or the user sets a name.
+    /// The name that a server keeps; empty if it has no data, or the user sets a name.
     Optional<Sourced<String>> ofServer(String hostName) {
         if (!stored.hasRaftData()) {
-            return Optional.empty();
+            return givenName.isEmpty() ? besideKeptId() : Optional.empty();
         }
         checkDatacenter();
         switch (stored.serverName(Addresses.own(explicit, identity))) {
@@ -54,6 +57,20 @@ final class KeptIdentity {
                     return guessName(unknown, hostName);
                 }
             }
+        }
+        return Optional.empty();
+    }
+
+    /// A server whose raft data was set aside still has its node id, and so needs the name that goes with it. Only
+    /// serf's file has that name then, and only the address shows that the file is this server's.
+    private Optional<Sourced<String>> besideKeptId() {
+        if (Files.notExists(stored.directory().resolve("node-id"))) {
+            return Optional.empty();
+        }
+        Set<InetAddress> own = Addresses.own(explicit, identity);
+        if (stored.serverName(own) instanceof StoredNode.Known known
+                && own.stream().anyMatch(address -> stored.wasAt(known.name(), address))) {
+            return Optional.of(withOrigin(known));
         }
         return Optional.empty();
     }
