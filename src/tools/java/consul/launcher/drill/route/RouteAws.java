@@ -39,7 +39,7 @@ final class RouteAws implements AutoCloseable {
     /// @param serverVariables what the servers get with the launcher
     RouteAws(Stage stage, Map<String, String> serverVariables) {
         this.stage = stage;
-        this.serverVariables = serverVariables;
+        this.serverVariables = new HashMap<>(serverVariables);
         this.servers = new EcsService(stage, template(stage, Role.SERVER), PACE);
         this.clients = new EcsService(stage, template(stage, Role.CLIENT).forOneTask(), PACE);
     }
@@ -79,6 +79,11 @@ final class RouteAws implements AutoCloseable {
     /// Writes an image into a task definition, or into its file.
     void define(String name, RealConsul image) {
         images.put(name, image);
+    }
+
+    /// For the servers' next task definition.
+    void setServerVariable(String name, String value) {
+        serverVariables.put(name, value);
     }
 
     /// @param call the arguments of `aws`

@@ -7,6 +7,7 @@ import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalAgent.Role;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,12 +219,17 @@ public final class RouteDrill implements AutoCloseable {
                         .orElse("")
                         .contains(client.id()));
         for (LocalAgent server : stage.servers()) {
-            Path aside = server.data().resolve("data-of-" + versionOf(route.getLast()), "raft");
-            Stage.require(Files.isDirectory(aside), server + " still has the newer data");
+            boolean isKept = Unchecked.list(server.data()).stream()
+                    .filter(path -> String.valueOf(path.getFileName()).startsWith("data-of-"))
+                    .anyMatch(aside -> Files.isDirectory(aside.resolve("raft")));
+            Stage.require(isKept, server + " still has the newer data");
         }
     }
 
     private void takeServersBack() {
+        if (hasStore) {
+            aws.setServerVariable("CONSUL_SNAPSHOT_RESTORE", "advise");
+        }
         terminal.onOwnMachine(new Section(UPGRADE, "2. Stop the servers").last("--desired-count 0"));
         onEachServer(new Section(UPGRADE, "3. Set the data aside").last("mv "));
         if (hasStore) {
@@ -236,7 +242,7 @@ public final class RouteDrill implements AutoCloseable {
     private void restoreFromStore() {
         var page = new Section(UPGRADE, "4. Restore, with a store");
         terminal.onOwnMachine(page.next("--desired-count 3"));
-        LocalAgent server = stage.await().blockedRestore(stage.servers(), "newer Consul");
+        LocalAgent server = stage.await().blockedRestore(stage.servers(), "restore blocked");
         stage.until(
                 "status to say that the restore is blocked",
                 () -> stage.cluster().ask(server, "status").stdout().contains("restore blocked"));
