@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +115,55 @@ final class SurvivorConsulIT extends WithTaggedServers {
         LocalAgent restarted = startServer(1);
         LocalCluster.until(restarted::logTail, () -> restarted.log().split("a mix of both", -1).length > 2);
         assertFalse(restarted.isReady());
+    }
+
+    @Tag("slow")
+    @Test
+    void staysAwayFromALeaderThatLacksItAndWhoseHttpsIsClosed() throws IOException {
+        prepare(2, "");
+        List<LocalAgent> servers = form(2);
+        awaitCompleteLog(servers.getFirst());
+        servers.forEach(LocalAgent::kill);
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
+        LocalAgent stranger = startServer(3, "-hcl=bootstrap=true bootstrap_expect=0");
+        LocalCluster.until(stranger::logTail, () -> stranger.leader().isPresent());
+        variables.put("CONSUL_QUORUM_RECOVERY", "auto");
+
+        LocalAgent survivor = returnLateWithHttps(servers.getFirst());
+
+        assertFalse(survivor.process().isAlive(), survivor::logTail);
+        survivor.awaitLog("leads a cluster without this server, and can't be asked");
+    }
+
+    @Tag("slow")
+    @Test
+    void startsBesideItsOwnLeaderWhoseHttpsIsClosed() throws IOException {
+        prepare(3, "");
+        List<LocalAgent> servers = form(3);
+        awaitCompleteLog(servers.getFirst());
+        servers.getFirst().kill();
+        write(servers.getLast(), "meanwhile");
+
+        LocalAgent returned = returnLateWithHttps(servers.getFirst());
+
+        assertTrue(returned.answers(), returned::logTail);
+    }
+
+    /// Starts the first server with a token and with HTTPS, which the others lack. Returns once it runs or has ended.
+    private LocalAgent returnLateWithHttps(LocalAgent before) throws IOException {
+        Path mark = before.data().resolve("launcher/caught-up");
+        String anHourAgo = Instant.now().minusSeconds(3600).toString();
+        Files.writeString(mark, Files.readString(mark).replaceFirst("\\S+", anHourAgo));
+        Path tls = cluster.share("tls");
+        var _ = ClusterSecrets.certificates(cluster.consul(), tls, 365);
+        variables.put("CONSUL_HTTP_TOKEN", "a-token");
+        LocalAgent server = startServer(1, """
+                -hcl=ca_file = "DIR/consul-agent-ca.pem" cert_file = "DIR/dc1-server-consul-0.pem"
+                key_file = "DIR/dc1-server-consul-0-key.pem" verify_outgoing = true ports { https = 8501 }
+                """.replace("DIR", tls.toString()));
+        LocalCluster.until(
+                server::logTail, () -> server.answers() || !server.process().isAlive());
+        return server;
     }
 
     private static void writeKeys(LocalAgent agent) {

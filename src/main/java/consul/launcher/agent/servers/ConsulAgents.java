@@ -99,6 +99,26 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
         return names;
     }
 
+    /// What an agent tells of its cluster without a token, and so also by plain HTTP.
+    ///
+    /// @param leader a raft address, as each of the `peers` is
+    public record LedCluster(String datacenter, String leader, List<String> peers) {}
+
+    /// The clusters of those agents that answer, and know a leader.
+    public List<LedCluster> ledClusters(Collection<String> addresses, Duration within) {
+        return inParallel(addresses, address -> ledCluster(opener.apply(address)), within).values().stream()
+                .flatMap(answer -> answer.toOptional().stream())
+                .filter(cluster -> !cluster.leader().isEmpty())
+                .toList();
+    }
+
+    private static ApiAnswer<LedCluster> ledCluster(ConsulClient agent) {
+        ApiAnswer<String> leader = agent.leader();
+        ApiAnswer<List<String>> peers = leader.then(_ -> agent.peers());
+        ApiAnswer<String> datacenter = peers.then(_ -> new DatacenterClient(agent).name());
+        return leader.then(address -> peers.then(all -> datacenter.map(name -> new LedCluster(name, address, all))));
+    }
+
     @Override
     public Map<String, PeerProbe> probe(Collection<String> addresses, int rpcPort, Duration within) {
         return inParallel(addresses, address -> probe(address, rpcPort), within);

@@ -1,11 +1,14 @@
 package consul.launcher.start.launch;
 
+import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
@@ -23,16 +26,25 @@ import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The checks before Consul's start that keep an empty cluster from replacing a cluster that has data. Finds and asks
 /// the other servers, and lets the [ServerStartRule] decide.
 final class EmptyClusterGuard {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /// For a leader that is known to run. With a tenth of a processor, a JVM's first TLS handshake takes many seconds.
+    private static final Duration PATIENCE_WITH_LEADER = Duration.ofSeconds(30);
 
     private final LaunchPlan plan;
     private final LauncherContext context;
@@ -85,6 +97,8 @@ final class EmptyClusterGuard {
     }
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
+    ///
+    /// @throws LaunchException if a leader that may be another cluster's can't be asked
     private List<AgentReport> taggedServers() {
         var search =
                 new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
@@ -94,16 +108,64 @@ final class EmptyClusterGuard {
         ApiLocation location = ApiLocator.location(api, List.of(plan.agentArguments()));
         ConsulClient own =
                 ConsulClient.own(location, api, new ExpectedNode(Optional.empty(), files.data()), TIMEOUT, _ -> {});
-        return new ConsulAgents(own, own::at)
-                .ask(found.addresses(), TIMEOUT).values().stream()
-                        .flatMap(answer -> answer.toOptional().stream())
-                        .filter(inOwnDatacenter())
-                        .toList();
+        var agents = new ConsulAgents(own, own::at);
+        var explicit = ExplicitSettings.of(plan.agentArguments());
+        Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>(agents.ask(found.addresses(), TIMEOUT));
+        for (String leader : unaskedLeaders(agents, explicit, found.addresses(), answers)) {
+            answers.put(leader, askLeader(own, leader));
+        }
+        return answers.values().stream()
+                .flatMap(answer -> answer.toOptional().stream())
+                .filter(server -> isOwnDatacenter(explicit, server.agent().datacenter()))
+                .toList();
+    }
+
+    /// The hosts of the leaders that haven't answered, and whose cluster doesn't have this server. A report needs a
+    /// token and so perhaps HTTPS, but an agent names its leader and its peers without either.
+    private Set<String> unaskedLeaders(
+            ConsulAgents agents,
+            ExplicitSettings explicit,
+            List<String> addresses,
+            Map<String, ApiAnswer<AgentReport>> answers) {
+        Set<String> answered = new HashSet<>(answers.keySet());
+        answered.removeIf(address -> !hasAnswered(answers.get(address)));
+        List<String> silent = addresses.stream()
+                .filter(address -> !answered.contains(address))
+                .toList();
+        return agents.ledClusters(silent, TIMEOUT).stream()
+                .filter(cluster -> isOwnDatacenter(explicit, cluster.datacenter()))
+                .filter(cluster -> !hasThisServer(explicit, cluster.peers()))
+                .map(cluster -> Member.host(cluster.leader()))
+                .filter(leader -> !answered.contains(leader))
+                .collect(Collectors.toSet());
+    }
+
+    private ApiAnswer<AgentReport> askLeader(ConsulClient own, String host) {
+        ConsulClient leader = own.at(host, PATIENCE_WITH_LEADER);
+        ApiAnswer<AgentReport> answer = new ConsulAgents(leader, leader::at).self();
+        // A leader that has just died is still named for some seconds, and overwrites nothing.
+        if (hasAnswered(answer) || !(leader.leader() instanceof ApiAnswer.Ok)) {
+            return answer;
+        }
+        throw new LaunchException(
+                LaunchException.FAILED,
+                host + " leads a cluster without this server, and can't be asked whether that is an empty one, which"
+                        + " would replace this server's data (" + answer.describe() + "): let the servers reach each"
+                        + " other's HTTPS, or set CONSUL_QUORUM_RECOVERY=off to start unchecked");
+    }
+
+    /// A denial counts, since a cluster whose launchers have no token must still start.
+    private static boolean hasAnswered(@Nullable ApiAnswer<AgentReport> answer) {
+        return answer instanceof ApiAnswer.Ok || answer instanceof ApiAnswer.Denied;
+    }
+
+    private boolean hasThisServer(ExplicitSettings explicit, List<String> peers) {
+        Set<InetAddress> own = Addresses.own(explicit, plan.membership().identity());
+        return peers.stream().anyMatch(peer -> Addresses.isOwn(peer, own, Integer.toString(explicit.rpcPort())));
     }
 
     /// If part of the configuration can't be read, the datacenter is unknown, and every server counts.
-    private Predicate<AgentReport> inOwnDatacenter() {
-        ExplicitSettings explicit = ExplicitSettings.of(plan.agentArguments());
-        return server -> !explicit.isComplete() || server.agent().datacenter().equals(explicit.datacenter());
+    private static boolean isOwnDatacenter(ExplicitSettings explicit, String datacenter) {
+        return !explicit.isComplete() || datacenter.equals(explicit.datacenter());
     }
 }
