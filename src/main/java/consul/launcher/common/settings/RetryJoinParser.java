@@ -21,13 +21,15 @@ final class RetryJoinParser {
 
     private static final Set<String> JOIN_FLAGS = Set.of("-retry-join", "--retry-join", "-join", "--join");
     private static final String FLAG_REMEDY = "give addresses without flags, and other flags as arguments";
+    private static final String QUOTE_REMEDY =
+            "put each provider string in single quotes, and a value within it in double quotes";
 
     /// An address with Consul's RPC or HTTP port, which users mistake for the gossip port. The end of a bare IPv6
     /// address is no port.
     private static final Pattern OTHER_PORT = Pattern.compile("([^:=]*|\\[.*]):(8300|8500)");
 
-    /// A provider string whose quotes end before the string does, as in `'a password='b c''` or `'a password=' b''`.
-    private static final Pattern CUT_SHORT = Pattern.compile("(?s)[^'\"]*+['\"].*([^'\"]|\\s\\w++=['\"])");
+    /// A provider string whose quotes end before its word does, as the first word of `'a password='b c''`.
+    private static final Pattern CUT_SHORT = Pattern.compile("(?s)[^'\"]*+['\"].*[^'\"]");
 
     private final Variable<?> source;
     private final List<String> words;
@@ -105,9 +107,7 @@ final class RetryJoinParser {
     private Optional<Problem> readProvider(String entry) {
         boolean isLast = position == words.size() - 1;
         if (!isLast && CUT_SHORT.matcher(wordsWithQuotes.get(position)).matches()) {
-            return mistake(
-                    "has quotes that end within the provider string in word %d",
-                    "put each provider string in single quotes, and a value within it in double quotes");
+            return mistake("has quotes that end within the provider string in word %d", QUOTE_REMEDY);
         }
         entries.add(entry);
         return Optional.empty();
@@ -116,6 +116,11 @@ final class RetryJoinParser {
     private Optional<Problem> readAddresses(String entry) {
         if (entry.isBlank()) {
             return mistake("has an empty entry in word %d", "remove the quotes with nothing in them");
+        }
+        // As the last word of `'a password=' b''`.
+        boolean endsWithEmptyQuotes = wordsWithQuotes.get(position).matches("(?s).*(''|\"\")");
+        if (endsWithEmptyQuotes || entry.contains("'") || entry.contains("\"")) {
+            return mistake("has a stray quote in word %d", QUOTE_REMEDY);
         }
         if (entry.contains("=")) {
             return mistake(

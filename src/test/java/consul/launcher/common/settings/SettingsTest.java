@@ -276,6 +276,7 @@ final class SettingsTest {
             -retry-join='provider=aws tag_key=a'         | [provider=aws tag_key=a]
             "provider=aws tag_key="a" tag_value=b" c     | [provider=aws tag_key=a tag_value=b, c]
             'provider=aws secret_access_key=a=' c:"8301" | [provider=aws secret_access_key=a=, c:8301]
+            'provider=aws session_token=' 10.0.0.1       | [provider=aws session_token=, 10.0.0.1]
             ['provider=os url=http://h user=a@b', c]     | [provider=os url=http://h user=a@b, c]
             """)
     void splitsWhatToJoin(String text, String expected) {
@@ -305,6 +306,7 @@ final class SettingsTest {
                 "'provider=os auth_url='http://u:first SECRET@c''",
                 "\"provider=os region=a password=\"first SECRET",
                 "\"provider=os password=\"first \"SECRET more\"",
+                "'provider=os user_name=bob password=\"' SECRET'\"'",
                 "provider=os password=first SECRET=more",
                 "u:SECRET@c"
             })
