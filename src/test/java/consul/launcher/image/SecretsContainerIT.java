@@ -1,7 +1,6 @@
 package consul.launcher.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
@@ -58,6 +57,7 @@ final class SecretsContainerIT {
         "0,         supervise, true,  /tmp",
         "1234:1234, supervise, false, /tmp",
         "1234:1234, exec,      false, /tmp",
+        "1234:1234, supervise, true,  /tmp",
         "1234:1234, supervise, true,  " + RUN
     })
     void keepsThemFromRootInAnotherContainerAlsoAfterAReload(
@@ -71,13 +71,6 @@ final class SecretsContainerIT {
             }
 
             assertEquals("", sharedMemoryOf(server));
-        }
-    }
-
-    @Test
-    void startsAsAnotherUserWithAReadOnlyRoot() {
-        try (Launched server = start("1234", "supervise", "/tmp", Launched.host(it -> it.withReadonlyRootfs(true)))) {
-            assertTrue(sharedMemoryOf(server).contains("secrets.json"));
         }
     }
 

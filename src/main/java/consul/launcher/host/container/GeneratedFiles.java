@@ -8,6 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The files that the launcher generates for one agent: its secrets, its TLS files, and the checks of a handover.
 ///
@@ -33,8 +34,8 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     private static final String ANY_NAMESPACE = "0";
 
     /// The directory in the first of the [#places] that has room.
-    public static GeneratedFiles of(Path proc, int launcherUid, Path data) {
-        List<GeneratedFiles> places = places(proc, launcherUid, data);
+    public static GeneratedFiles of(Path proc, int launcherUid, Path config, Path data) {
+        List<GeneratedFiles> places = places(proc, launcherUid, config, data);
         return places.stream().filter(GeneratedFiles::hasRoom).findFirst().orElse(places.getLast());
     }
 
@@ -43,29 +44,32 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     /// 1. `/dev`, if it is a tmpfs, as an OCI runtime makes one for each container. It is private, in memory, ends
     ///    with the container, and is writable under a read-only root. But only root may write there.
     /// 2. A directory of the image. It is private, but on the disk of the container's layer.
-    /// 3. `/dev/shm`. It is in memory, but ECS's `ipcMode` and each Kubernetes pod share it among containers, and
+    /// 3. The configuration or the data directory, if it is a tmpfs of its own, as under a read-only root.
+    ///    A tmpfs at `/tmp` doesn't count, since it may be the host's.
+    /// 4. `/dev/shm`. It is in memory, but ECS's `ipcMode` and each Kubernetes pod share it among containers, and
     ///    its mount looks the same either way.
-    /// 4. The data directory, which every agent can write to.
+    /// 5. The data directory, which every agent can write to.
     ///
     /// Agents that share memory may have the same paths, so there the name includes the mount namespace. Within a
     /// container, only one agent at a time has a data directory.
     ///
     /// @param proc `/proc`, beside which `dev` and `opt` are
-    public static List<GeneratedFiles> places(Path proc, int launcherUid, Path data) {
+    public static List<GeneratedFiles> places(Path proc, int launcherUid, Path config, Path data) {
         String agent = "-" + launcherUid + "-"
                 + Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
         String inMemory = PREFIX + mountNamespace(proc) + agent;
         String onDisk = PREFIX + ANY_NAMESPACE + agent;
         Path dev = proc.resolveSibling("dev");
+        Mounts mounts = Mounts.read(proc);
         List<Path> directories = new ArrayList<>();
         // A host's /dev is a devtmpfs, also where a container mounts it.
-        if (Mounts.read(proc)
-                .holding(dev)
-                .filter(mount -> mount.type().equals("tmpfs"))
-                .isPresent()) {
+        if (mounts.isTmpfsOfItsOwn(dev)) {
             directories.add(dev.resolve(inMemory));
         }
         directories.add(proc.resolveSibling("opt/consul-launcher/run").resolve(onDisk));
+        Stream.of(config.toAbsolutePath(), data.toAbsolutePath())
+                .filter(mounts::isTmpfsOfItsOwn)
+                .forEach(directory -> directories.add(directory.resolve(onDisk)));
         directories.add(dev.resolve("shm").resolve(inMemory));
         directories.add(data.toAbsolutePath().resolve(onDisk));
         return directories.stream()

@@ -54,6 +54,14 @@ public record Mounts(List<Mount> all) {
                 .reduce((one, later) -> later.point().startsWith(one.point()) ? later : one);
     }
 
+    /// Whether a whole tmpfs is mounted at the directory, and not a part of a larger one.
+    boolean isTmpfsOfItsOwn(Path directory) {
+        return holding(directory)
+                .filter(mount -> mount.type().equals("tmpfs") && mount.source().equals("/"))
+                .filter(mount -> mount.point().equals(withoutLinks(directory.toAbsolutePath())))
+                .isPresent();
+    }
+
     private static Path withoutLinks(Path path) {
         try {
             return path.toRealPath();

@@ -12,6 +12,7 @@ import consul.launcher.common.files.FileErrors;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.log.Log;
 import consul.launcher.host.container.GeneratedFiles;
+import consul.launcher.host.container.PassedSecrets;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.protection.Safeguard;
@@ -48,7 +49,9 @@ final class CheckHandover {
         this.context = context;
         this.log = context.log();
         this.copies = new CheckCopies(new DataFiles(plan.dataDirectory()));
-        this.files = context.generatedFiles(plan.dataDirectory());
+        this.files = plan.passedSecrets()
+                .map(PassedSecrets::files)
+                .orElseGet(() -> context.generatedFiles(plan.dataDirectory()));
     }
 
     /// Call before Consul starts.

@@ -8,8 +8,6 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.host.container.GeneratedConfig;
 import consul.launcher.host.container.GeneratedFiles;
-import consul.launcher.host.container.PassedSecrets;
-import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.process.ExecCommand;
 import consul.launcher.host.process.SupervisedCommand;
 import consul.launcher.start.context.LauncherContext;
@@ -69,11 +67,7 @@ final class ConsulProcess implements SupervisedCommand {
     /// Reads the `_FILE` secrets again, with the same checks as at a start. A reload and a restart come from different
     /// threads.
     private synchronized void renewSecrets() {
-        for (SetupStep step : plan.invocation().steps()) {
-            if (step.change() instanceof PassedSecrets secrets) {
-                secrets.renew(readSecrets(secrets.files()), context.log());
-            }
-        }
+        plan.passedSecrets().ifPresent(secrets -> secrets.renew(readSecrets(secrets.files()), context.log()));
         new TokenHandover(plan, context.log()).run();
     }
 

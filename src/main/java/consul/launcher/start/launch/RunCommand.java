@@ -150,8 +150,7 @@ public final class RunCommand {
             return;
         }
         // An earlier start may have had room elsewhere.
-        int uid = context.credentials().uid();
-        for (GeneratedFiles files : GeneratedFiles.places(context.proc(), uid, plan.dataDirectory())) {
+        for (GeneratedFiles files : context.placesOfGeneratedFiles(plan.dataDirectory())) {
             try {
                 files.remove();
             } catch (IOException e) {

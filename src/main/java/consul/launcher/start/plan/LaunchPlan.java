@@ -11,6 +11,7 @@ import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.variable.Origin;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.host.container.PassedSecrets;
 import consul.launcher.host.container.Privileges;
 import consul.launcher.host.container.SetupStep;
 import consul.launcher.host.metadata.Identity;
@@ -128,6 +129,15 @@ public record LaunchPlan(
                 .flatMap(ProtectionSetup::operatorObstacle)
                 .map(obstacle -> observed.with(Prerequisite.ROOM_FOR_OPERATOR.fails(obstacle)))
                 .orElse(observed);
+    }
+
+    /// Empty if no variable gives Consul a secret or a setting for ACLs or TLS.
+    public Optional<PassedSecrets> passedSecrets() {
+        return invocation.steps().stream()
+                .map(SetupStep::change)
+                .filter(PassedSecrets.class::isInstance)
+                .map(PassedSecrets.class::cast)
+                .findFirst();
     }
 
     public boolean has(Safeguard safeguard) {
