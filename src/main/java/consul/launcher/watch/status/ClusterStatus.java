@@ -280,7 +280,10 @@ public record ClusterStatus(
             return Optional.of("the loss of one zone may end the quorum");
         }
         boolean isOnlyLate = servers.rows().stream().anyMatch(ServerTable.Row::isLate);
-        return isOnlyLate ? Optional.empty() : Optional.of("the servers' zones aren't known");
+        // That a client can't ask the servers, as without a certificate, says nothing about them.
+        boolean isNoneAsked =
+                !servers.rows().isEmpty() && servers.rows().stream().noneMatch(ServerTable.Row::answers);
+        return isOnlyLate || isNoneAsked ? Optional.empty() : Optional.of("the servers' zones aren't known");
     }
 
     private Finding ofProtections(List<Protection> withOneCause) {
