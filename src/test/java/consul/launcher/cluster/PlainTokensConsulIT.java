@@ -104,6 +104,11 @@ final class PlainTokensConsulIT {
                         () -> cluster.ask(agent, "status").toString(),
                         () -> cluster.ask(agent, "status").exitCode() == 0);
                 cluster.ask(agent, "doctor");
+                // As in a container that sees neither the agent's process nor its configuration.
+                cluster.shell(
+                        agent,
+                        "CONSUL_CONFIG_DIR=/none CONSUL_HTTP_ADDR="
+                                + agent.spec().at(8500) + " unshare --pid --fork --mount-proc consul-launcher status");
             }
         }
 

@@ -5,6 +5,7 @@ import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The configuration with which an agent runs, from `DebugConfig` of `/v1/agent/self`. Consul hides the secrets there,
 /// and doesn't promise that part's format. These fields are the same from 1.8 to 2.1, unless a comment says otherwise.
@@ -56,6 +57,14 @@ public record RunningConfig(
             }
             return hasCertificate ? OFFERED : OFF;
         }
+    }
+
+    /// All addresses of a listener have one port. Empty if it has only Unix sockets, or is off.
+    public Optional<Integer> port(String listener) {
+        return listeners.getOrDefault(listener, List.of()).stream()
+                .filter(address -> !address.startsWith("unix://"))
+                .map(Member::port)
+                .findFirst();
     }
 
     public static ApiAnswer<RunningConfig> ask(ConsulClient agent) {

@@ -2,7 +2,6 @@ package consul.launcher.agent.config;
 
 import consul.launcher.common.settings.ConfiguredHttps;
 import consul.launcher.common.settings.ConsulApiSettings;
-import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.ListenerFiles;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,9 +14,7 @@ public record TlsConfiguration(ExplicitSettings explicit, Path workingDirectory)
 
     /// The variable by which the launcher's clients learn of the servers' HTTPS; none if those have none.
     public Map<String, String> variables(boolean isServer) {
-        return httpsOfServers(isServer)
-                .map(https -> Map.of(Variables.CONSUL_LAUNCHER_CONFIGURED_HTTPS.name(), https.text()))
-                .orElse(Map.of());
+        return httpsOfServers(isServer).map(ConfiguredHttps::variables).orElse(Map.of());
     }
 
     /// What this agent expects of the servers' HTTPS; empty if they have none that other hosts reach.

@@ -116,7 +116,7 @@ record AddressComparison(
             then.add(address.startsWith(UNIX) ? address : Member.hostAndPort(resolved.get(), port));
         }
         boolean hostsDiffer = !normalized(hostsOf(now)).equals(normalized(hostsOf(then)));
-        if (hostsDiffer || !portOf(now).equals(portOf(then))) {
+        if (hostsDiffer || running.port(name).filter(own -> own != port).isPresent()) {
             findings.changes().add(difference(label + " is", shown(now), shown(then), toKeep(name, now)));
         }
     }
@@ -126,7 +126,9 @@ record AddressComparison(
             return give(portFlag(name, -1));
         }
         List<String> flags = new ArrayList<>();
-        portOf(now).filter(port -> port != planned.port(name)).ifPresent(port -> flags.add(portFlag(name, port)));
+        running.port(name)
+                .filter(port -> port != planned.port(name))
+                .ifPresent(port -> flags.add(portFlag(name, port)));
         List<String> hosts = hostsOf(now);
         List<String> plannedHosts = planned.addresses(name).stream()
                 .flatMap(address -> resolve(address).stream())
@@ -175,14 +177,6 @@ record AddressComparison(
         return listeners.stream()
                 .map(listener -> listener.startsWith(UNIX) ? listener : Member.host(listener))
                 .toList();
-    }
-
-    /// All addresses of a listener have one port. Empty if it has only Unix sockets, or is off.
-    private static Optional<Integer> portOf(List<String> listeners) {
-        return listeners.stream()
-                .filter(listener -> !listener.startsWith(UNIX))
-                .map(Member::port)
-                .findFirst();
     }
 
     /// An IPv6 address can be written in several ways. Go listens at IPv4 and IPv6 for `0.0.0.0` as for `::`.

@@ -108,6 +108,7 @@ record AgentExam(
             return;
         }
         Optional<ServerAnswers> answers = role == AgentRole.SERVER ? Optional.of(askServers(agent)) : Optional.empty();
+        answers.filter(_ -> agent.security().serversHaveHttps()).ifPresent(this::reportUnaskedServers);
         if (!servers.checkBootstrapMode(agent)) {
             answers.ifPresent(found -> checkForeignServers(new ForeignServers(agent, found, new Deadline(TIMEOUT))));
         }
@@ -191,6 +192,18 @@ record AgentExam(
 
     private static ServerAnswers askServers(ConsulClient agent) {
         return ServerAnswers.take(agent, new Deadline(TIMEOUT));
+    }
+
+    /// Consul may work with a certificate or a firewall that shuts the launchers out.
+    private void reportUnaskedServers(ServerAnswers answers) {
+        answers.byServer().forEach((server, answer) -> {
+            if (!answer.isLate() && (answer instanceof ApiAnswer.Unreachable || answer instanceof ApiAnswer.Refused)) {
+                report.warning(
+                        "servers",
+                        server.name() + " can't be asked: " + answer.describe(),
+                        "unless it is restarting, see " + Docs.page("tls.md"));
+            }
+        });
     }
 
     private void checkForeignServers(ForeignServers foreign) {

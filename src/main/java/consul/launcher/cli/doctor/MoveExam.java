@@ -118,7 +118,7 @@ final class MoveExam {
         if (answer instanceof ApiAnswer.Ok(RunningConfig running)) {
             compare(running);
         } else if (answer.isTokenDenied()) {
-            compareWithoutToken(agent, api.token().isPresent() || api.security().managesAcls());
+            compareWithoutToken(agent, api.hasToken());
         } else {
             report.unchecked(TOPIC, "not compared with the agent at " + agent.address() + ": " + answer.describe());
             return false;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.common.json.Json;
 import consul.launcher.common.tls.ListenerFiles;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /// The other servers' HTTPS, as it follows from TLS in the local agent's own configuration. It reaches the operator in
@@ -16,6 +17,17 @@ import java.util.Optional;
 /// @param rpc the files of its RPC
 public record ConfiguredHttps(
         int port, boolean isOptional, Optional<String> serverName, ListenerFiles https, ListenerFiles rpc) {
+
+    /// For a caller that knows only the port. It can't verify a server, and shows only `CONSUL_CLIENT_CERT`.
+    public static ConfiguredHttps withoutFiles(int port) {
+        var none = new ListenerFiles(Optional.empty(), Optional.empty(), Optional.empty());
+        return new ConfiguredHttps(port, /* isOptional= */ true, Optional.empty(), none, none);
+    }
+
+    /// The variable with its value.
+    public Map<String, String> variables() {
+        return Map.of(Variables.CONSUL_LAUNCHER_CONFIGURED_HTTPS.name(), text());
+    }
 
     /// The variable's value.
     public String text() {

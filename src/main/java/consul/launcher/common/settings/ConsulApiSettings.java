@@ -87,6 +87,11 @@ public record ConsulApiSettings(
                 address, requiresTls, tls, environment.value(Variables.CONSUL_HTTP_TOKEN), tokenFile, security);
     }
 
+    /// Whether a request may be sent with a token. Call it after [#withTokenOfFile].
+    public boolean hasToken() {
+        return token.isPresent() || security.managesAcls();
+    }
+
     /// The token: that of the variable, or what its file holds now.
     public Reading<String> readToken() {
         if (tokenFile.isEmpty()) {

@@ -9,11 +9,9 @@ import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.AgentArguments;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.agent.config.TlsConfiguration;
 import consul.launcher.common.settings.AgentSettings;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ConsulApiSettings.Address;
-import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.tls.TlsException;
@@ -23,6 +21,7 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.host.process.DiskWait;
 import consul.launcher.host.process.RunningAgents;
 import consul.launcher.host.process.RunningAgents.Agent;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,21 +56,27 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
 
     /// As above, with what follows from the running agent's configuration, such as the other servers' HTTPS port.
     public ConsulApiSettings apiSettingsOfCluster() {
-        Map<String, String> implied = process()
-                .map(agent -> Discovery.of(
-                        configurationOf(agent), agent.workingDirectory(), Optional.empty(), new Diagnostics()))
-                .map(Discovery::implied)
-                .orElseGet(this::httpsByConfigurationDirectory);
-        return apiSettings(settings.with(implied));
+        Settings ofCluster = settings.with(process().map(TargetAgent::impliedBy).orElse(Map.of()));
+        if (!ofCluster.security().serversHaveHttps() && !canReadConfiguration()) {
+            ofCluster = ofCluster.with(new ServersHttps(settings, arguments()).variables());
+        }
+        return apiSettings(ofCluster);
     }
 
-    /// For an agent whose process can't be seen, as from a container that only shares its network and its volumes.
-    private Map<String, String> httpsByConfigurationDirectory() {
-        ContainerSettings container = settings.container();
-        var explicit = ExplicitSettings.read(
-                List.of(), List.of(), container.configDirectory().value(), container.localConfig());
-        boolean isServer = new ConfiguredAgent(settings.agent(), explicit).isServer();
-        return new TlsConfiguration(explicit, Path.of("").toAbsolutePath()).variables(isServer);
+    private static Map<String, String> impliedBy(Agent agent) {
+        return Discovery.of(configurationOf(agent), agent.workingDirectory(), Optional.empty(), new Diagnostics())
+                .implied();
+    }
+
+    /// Whether this command reads the same files as the agent.
+    private boolean canReadConfiguration() {
+        return process()
+                .filter(agent -> configurationOf(agent).explicit().isWhollyKnown())
+                .filter(agent -> AgentArguments.parse(agent.arguments())
+                        .all("config-file", "config-dir")
+                        .map(File::new)
+                        .allMatch(file -> file.isAbsolute() && agent.means(file.toPath(), file.toPath())))
+                .isPresent();
     }
 
     /// @throws LaunchException as [#apiSettings] does

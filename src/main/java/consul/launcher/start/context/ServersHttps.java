@@ -1,0 +1,73 @@
+package consul.launcher.start.context;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.RunningConfig;
+import consul.launcher.agent.command.ConfiguredAgent;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.config.TlsConfiguration;
+import consul.launcher.common.settings.ConfiguredHttps;
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.ContainerSettings;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.common.tls.TlsException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds out whether the servers have HTTPS, for a command that can't read its agent's configuration: it runs in
+/// another container, or as another user. Such a command must not send a token in plain text either.
+///
+/// @param agents the arguments of each agent that the command may refer to
+record ServersHttps(Settings settings, List<List<String>> agents) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /// See [TlsConfiguration#variables].
+    Map<String, String> variables() {
+        Map<String, String> found = byOwnConfiguration();
+        if (!found.isEmpty()) {
+            return found;
+        }
+        return portByAgent()
+                .map(port -> ConfiguredHttps.withoutFiles(port).variables())
+                .orElse(Map.of());
+    }
+
+    /// A container that shares the agent's volumes and variables has the same configuration.
+    private Map<String, String> byOwnConfiguration() {
+        ContainerSettings container = settings.container();
+        var explicit = ExplicitSettings.read(
+                List.of(), List.of(), container.configDirectory().value(), container.localConfig());
+        boolean isServer = new ConfiguredAgent(settings.agent(), explicit).isServer();
+        return new TlsConfiguration(explicit, Path.of("").toAbsolutePath()).variables(isServer);
+    }
+
+    /// Empty if there is no token to protect, or HTTPS is used anyway.
+    private Optional<Integer> portByAgent() {
+        ConsulApiSettings api = TargetAgent.apiSettings(settings);
+        ConsulApiSettings.Address address = ApiLocator.api(api, agents);
+        if (!api.hasToken() || (address instanceof ConsulApiSettings.Address.Tcp tcp && tcp.https())) {
+            return Optional.empty();
+        }
+        try {
+            return portBy(RunningConfig.ask(new ConsulClient(address, api, TIMEOUT)));
+        } catch (TlsException e) {
+            // The command's own client reports that.
+            return Optional.empty();
+        }
+    }
+
+    /// If the agent runs but doesn't tell, or is a client with TLS, the usual port is tried.
+    private static Optional<Integer> portBy(ApiAnswer<RunningConfig> answer) {
+        if (!(answer instanceof ApiAnswer.Ok(RunningConfig agent))) {
+            return Optional.of(ConsulApiSettings.HTTPS_PORT).filter(_ -> answer.isLate() || answer.isTokenDenied());
+        }
+        boolean isClientWithTls = !agent.self().server() && agent.tls() != RunningConfig.RpcTls.OFF;
+        return agent.port("https")
+                .or(() -> Optional.of(ConsulApiSettings.HTTPS_PORT).filter(_ -> isClientWithTls));
+    }
+}
