@@ -105,10 +105,10 @@ final class PlainTokensConsulIT {
                         () -> cluster.ask(agent, "status").exitCode() == 0);
                 cluster.ask(agent, "doctor");
                 // As in a container that sees neither the agent's process nor its configuration.
-                cluster.shell(
-                        agent,
-                        "CONSUL_CONFIG_DIR=/none CONSUL_HTTP_ADDR="
-                                + agent.spec().at(8500) + " unshare --pid --fork --mount-proc consul-launcher status");
+                String apart = "CONSUL_CONFIG_DIR=/none CONSUL_HTTP_ADDR="
+                        + agent.spec().at(8500) + " unshare --pid --fork --mount-proc consul-launcher ";
+                cluster.shell(agent, apart + "status");
+                cluster.shell(agent, apart + "doctor");
             }
         }
 

@@ -10,6 +10,7 @@ import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
 import consul.launcher.testkit.Running;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,20 +120,28 @@ final class SurvivorConsulIT extends WithTaggedServers {
 
     @Tag("slow")
     @Test
-    void staysAwayFromALeaderThatLacksItAndWhoseHttpsIsClosed() throws IOException {
+    void staysAwayFromAnEmptyClusterAtItsAddressWhoseHttpsIsClosed() throws IOException {
         prepare(2, "");
         List<LocalAgent> servers = form(2);
+        writeKeys(servers.getFirst());
         awaitCompleteLog(servers.getFirst());
         servers.forEach(LocalAgent::kill);
+        Path data = servers.getFirst().data();
+        Path volume = Files.move(data, data.resolveSibling("detached"));
+        Unchecked.delete(servers.getLast().data());
         variables.put("CONSUL_QUORUM_RECOVERY", "off");
-        LocalAgent stranger = startServer(3, "-hcl=bootstrap=true bootstrap_expect=0");
-        LocalCluster.until(stranger::logTail, () -> stranger.leader().isPresent());
+        List<LocalAgent> empty = List.of(startServer(1), startServer(2), startServer(3));
+        empty.forEach(cluster::awaitVoter);
+        empty.getFirst().kill();
+        write(empty.getLast(), "empty");
+        Unchecked.delete(data);
+        Files.move(volume, data);
         variables.put("CONSUL_QUORUM_RECOVERY", "auto");
 
         LocalAgent survivor = returnLateWithHttps(servers.getFirst());
 
         assertFalse(survivor.process().isAlive(), survivor::logTail);
-        survivor.awaitLog("leads a cluster without this server, and can't be asked");
+        survivor.awaitLog("leads a cluster that may be an empty one");
     }
 
     @Tag("slow")
@@ -142,7 +151,13 @@ final class SurvivorConsulIT extends WithTaggedServers {
         List<LocalAgent> servers = form(3);
         awaitCompleteLog(servers.getFirst());
         servers.getFirst().kill();
-        write(servers.getLast(), "meanwhile");
+        String name = servers.getFirst().spec().id();
+        LocalCluster.until(
+                "its failure in the catalog",
+                () -> servers.getLast()
+                        .get("/v1/health/state/critical")
+                        .orElse("")
+                        .contains(name));
 
         LocalAgent returned = returnLateWithHttps(servers.getFirst());
 

@@ -151,6 +151,20 @@ public final class ConsulClient {
         return transport.text(get(STALE_READ).within(limit));
     }
 
+    /// An index that the leader's raft log has reached, from the latest change of a check or of a network coordinate.
+    /// Needs no token, since Consul also gives the index of a list that ACLs have emptied.
+    public ApiAnswer<Long> reachedIndex() {
+        return indexOf("/v1/health/state/critical?leader")
+                .then(ofChecks -> indexOf("/v1/coordinate/nodes?leader").map(other -> Math.max(ofChecks, other)));
+    }
+
+    private ApiAnswer<Long> indexOf(String path) {
+        return transport.headers(get(path)).map(headers -> {
+            String index = String.valueOf(headers.get("X-Consul-Index"));
+            return index.matches("[0-9]{1,18}") ? Long.parseLong(index) : 0;
+        });
+    }
+
     /// Checks whether the agent serves HTTP, by requesting a page that needs neither a token nor a server.
     public ApiLiveness liveness(Duration limit) {
         return transport.liveness(get("/").within(limit));

@@ -101,22 +101,26 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     /// What an agent tells of its cluster without a token, and so also by plain HTTP.
     ///
-    /// @param leader a raft address, as each of the `peers` is
-    public record LedCluster(String datacenter, String leader, List<String> peers) {}
+    /// @param leader its raft address
+    /// @param reachedIndex the leader's log is at least that long; 0 if the agent doesn't tell
+    public record LedCluster(String datacenter, String leader, long reachedIndex) {}
 
     /// The clusters of those agents that answer, and know a leader.
     public List<LedCluster> ledClusters(Collection<String> addresses, Duration within) {
         return inParallel(addresses, address -> ledCluster(opener.apply(address)), within).values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
-                .filter(cluster -> !cluster.leader().isEmpty())
+                .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static ApiAnswer<LedCluster> ledCluster(ConsulClient agent) {
-        ApiAnswer<String> leader = agent.leader();
-        ApiAnswer<List<String>> peers = leader.then(_ -> agent.peers());
-        ApiAnswer<String> datacenter = peers.then(_ -> new DatacenterClient(agent).name());
-        return leader.then(address -> peers.then(all -> datacenter.map(name -> new LedCluster(name, address, all))));
+    private static ApiAnswer<Optional<LedCluster>> ledCluster(ConsulClient agent) {
+        return agent.leader().then(leader -> {
+            if (leader.isEmpty()) {
+                return new ApiAnswer.Ok<>(Optional.empty());
+            }
+            long index = agent.reachedIndex().toOptional().orElse(0L);
+            return new DatacenterClient(agent).name().map(name -> Optional.of(new LedCluster(name, leader, index)));
+        });
     }
 
     @Override

@@ -143,9 +143,11 @@ public final class DoctorCommand {
         checkPorts(planned, running, isCompared);
 
         List<String> completed = planned instanceof LaunchPlan plan ? plan.agentArguments() : arguments;
+        List<List<String>> agents = words.isEmpty() ? running : List.of(completed);
         var catalog = new CatalogExam(setup, SteadyClock.start(), Thread::sleep, report);
         new AgentExam(
-                        settings.with(setup.agent().discovery().implied()),
+                        target.withServersHttps(
+                                settings.with(setup.agent().discovery().implied()), agents),
                         role,
                         target.process(),
                         target::certificates,
@@ -157,7 +159,7 @@ public final class DoctorCommand {
                         catalog,
                         write,
                         report)
-                .run(words.isEmpty() ? running : List.of(completed));
+                .run(agents);
         protections.run();
     }
 

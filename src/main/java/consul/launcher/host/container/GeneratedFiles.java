@@ -8,7 +8,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The files that the launcher generates for one agent: its secrets, its TLS files, and the checks of a handover.
 ///
@@ -34,8 +33,8 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     private static final String ANY_NAMESPACE = "0";
 
     /// The directory in the first of the [#places] that has room.
-    public static GeneratedFiles of(Path proc, int launcherUid, Path config, Path data) {
-        List<GeneratedFiles> places = places(proc, launcherUid, config, data);
+    public static GeneratedFiles of(Path proc, int launcherUid, Path data) {
+        List<GeneratedFiles> places = places(proc, launcherUid, data);
         return places.stream().filter(GeneratedFiles::hasRoom).findFirst().orElse(places.getLast());
     }
 
@@ -44,8 +43,8 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     /// 1. `/dev`, if it is a tmpfs, as an OCI runtime makes one for each container. It is private, in memory, ends
     ///    with the container, and is writable under a read-only root. But only root may write there.
     /// 2. A directory of the image. It is private, but on the disk of the container's layer.
-    /// 3. The configuration or the data directory, if it is a tmpfs of its own, as under a read-only root.
-    ///    A tmpfs at `/tmp` doesn't count, since it may be the host's.
+    /// 3. The data directory, if it is a tmpfs of its own. A tmpfs at `/tmp` or at the configuration directory
+    ///    doesn't count, since it may be the host's or another agent's too.
     /// 4. `/dev/shm`. It is in memory, but ECS's `ipcMode` and each Kubernetes pod share it among containers, and
     ///    its mount looks the same either way.
     /// 5. The data directory, which every agent can write to.
@@ -54,7 +53,7 @@ public record GeneratedFiles(Path directory, int launcherUid) {
     /// container, only one agent at a time has a data directory.
     ///
     /// @param proc `/proc`, beside which `dev` and `opt` are
-    public static List<GeneratedFiles> places(Path proc, int launcherUid, Path config, Path data) {
+    public static List<GeneratedFiles> places(Path proc, int launcherUid, Path data) {
         String agent = "-" + launcherUid + "-"
                 + Integer.toUnsignedString(data.toAbsolutePath().toString().hashCode());
         String inMemory = PREFIX + mountNamespace(proc) + agent;
@@ -67,9 +66,9 @@ public record GeneratedFiles(Path directory, int launcherUid) {
             directories.add(dev.resolve(inMemory));
         }
         directories.add(proc.resolveSibling("opt/consul-launcher/run").resolve(onDisk));
-        Stream.of(config.toAbsolutePath(), data.toAbsolutePath())
-                .filter(mounts::isTmpfsOfItsOwn)
-                .forEach(directory -> directories.add(directory.resolve(onDisk)));
+        if (mounts.isTmpfsOfItsOwn(data)) {
+            directories.add(data.toAbsolutePath().resolve(onDisk));
+        }
         directories.add(dev.resolve("shm").resolve(inMemory));
         directories.add(data.toAbsolutePath().resolve(onDisk));
         return directories.stream()

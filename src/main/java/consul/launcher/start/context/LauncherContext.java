@@ -82,16 +82,7 @@ public record LauncherContext(
 
     /// Those of a new agent with this data directory. A later call may choose another place.
     public GeneratedFiles generatedFiles(Path data) {
-        return GeneratedFiles.of(proc, credentials().uid(), configDirectory(), data);
-    }
-
-    /// Each place that [#generatedFiles] may have chosen for this data directory.
-    public List<GeneratedFiles> placesOfGeneratedFiles(Path data) {
-        return GeneratedFiles.places(proc, credentials().uid(), configDirectory(), data);
-    }
-
-    private Path configDirectory() {
-        return settings.container().configDirectory().value();
+        return GeneratedFiles.of(proc, credentials().uid(), data);
     }
 
     /// The name that Consul takes without `-node`; empty if it can't be read.

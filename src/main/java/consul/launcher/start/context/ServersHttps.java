@@ -12,6 +12,7 @@ import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.ContainerSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.tls.TlsException;
+import consul.launcher.common.variable.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,11 @@ record ServersHttps(Settings settings, List<List<String>> agents) {
 
     /// Empty if there is no token to protect, or HTTPS is used anyway.
     private Optional<Integer> portByAgent() {
-        ConsulApiSettings api = TargetAgent.apiSettings(settings);
+        // The command itself reports the problems of these settings.
+        if (!settings.problems(Part.CONSUL_API).isEmpty()) {
+            return Optional.empty();
+        }
+        ConsulApiSettings api = settings.consulApi().withTokenOfFile(_ -> {});
         ConsulApiSettings.Address address = ApiLocator.api(api, agents);
         if (!api.hasToken() || (address instanceof ConsulApiSettings.Address.Tcp tcp && tcp.https())) {
             return Optional.empty();

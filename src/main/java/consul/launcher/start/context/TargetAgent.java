@@ -56,11 +56,19 @@ public record TargetAgent(Settings settings, Path proc, List<Agent> candidates) 
 
     /// As above, with what follows from the running agent's configuration, such as the other servers' HTTPS port.
     public ConsulApiSettings apiSettingsOfCluster() {
-        Settings ofCluster = settings.with(process().map(TargetAgent::impliedBy).orElse(Map.of()));
-        if (!ofCluster.security().serversHaveHttps() && !canReadConfiguration()) {
-            ofCluster = ofCluster.with(new ServersHttps(settings, arguments()).variables());
+        return apiSettings(withServersHttps(
+                settings.with(process().map(TargetAgent::impliedBy).orElse(Map.of())), arguments()));
+    }
+
+    /// These settings, and the servers' HTTPS if it doesn't follow from them only because this command can't read the
+    /// agent's configuration.
+    ///
+    /// @param agents the arguments by which the agent's API is found
+    public Settings withServersHttps(Settings known, List<List<String>> agents) {
+        if (known.security().serversHaveHttps() || canReadConfiguration()) {
+            return known;
         }
-        return apiSettings(ofCluster);
+        return known.with(new ServersHttps(settings, agents).variables());
     }
 
     private static Map<String, String> impliedBy(Agent agent) {

@@ -8,14 +8,15 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.command.AgentRole;
-import consul.launcher.agent.config.Addresses;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ConsulAgents;
+import consul.launcher.agent.servers.ConsulAgents.LedCluster;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.start.context.LaunchException;
@@ -26,14 +27,14 @@ import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 final class EmptyClusterGuard {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /// For four requests to each agent. One that can't be reached takes only the time of the first.
+    private static final Duration PATIENCE_WITHOUT_TOKEN = TIMEOUT.multipliedBy(4);
 
     /// For a leader that is known to run. With a tenth of a processor, a JVM's first TLS handshake takes many seconds.
     private static final Duration PATIENCE_WITH_LEADER = Duration.ofSeconds(30);
@@ -90,7 +94,11 @@ final class EmptyClusterGuard {
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {
-        Optional<String> refusal = startRule.refusal(this::taggedServers);
+        // After a refusal, a long log proves nothing: the other cluster's has grown since.
+        long safeIndex = startRule.recordedProblems().isEmpty()
+                ? CaughtUpMark.read(files).map(CaughtUpMark::index).orElse(0L)
+                : Long.MAX_VALUE;
+        Optional<String> refusal = startRule.refusal(() -> taggedServers(safeIndex));
         if (refusal.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, refusal.get());
         }
@@ -98,8 +106,9 @@ final class EmptyClusterGuard {
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     ///
+    /// @param safeIndex a leader whose log has reached it needn't answer
     /// @throws LaunchException if a leader that may be another cluster's can't be asked
-    private List<AgentReport> taggedServers() {
+    private List<AgentReport> taggedServers(long safeIndex) {
         var search =
                 new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
         ServerSearch found = search.askOperator(plan.discovery(), context.log());
@@ -111,8 +120,12 @@ final class EmptyClusterGuard {
         var agents = new ConsulAgents(own, own::at);
         var explicit = ExplicitSettings.of(plan.agentArguments());
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>(agents.ask(found.addresses(), TIMEOUT));
-        for (String leader : unaskedLeaders(agents, explicit, found.addresses(), answers)) {
-            answers.put(leader, askLeader(own, leader));
+        for (LedCluster cluster : clustersOfSilent(agents, found.addresses(), answers)) {
+            String leader = Member.host(cluster.leader());
+            boolean isInDoubt = cluster.reachedIndex() < safeIndex && !hasAnswered(answers.get(leader));
+            if (isInDoubt && isOwnDatacenter(explicit, cluster.datacenter())) {
+                answers.put(leader, askLeader(own, leader));
+            }
         }
         return answers.values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
@@ -120,24 +133,18 @@ final class EmptyClusterGuard {
                 .toList();
     }
 
-    /// The hosts of the leaders that haven't answered, and whose cluster doesn't have this server. A report needs a
-    /// token and so perhaps HTTPS, but an agent names its leader and its peers without either.
-    private Set<String> unaskedLeaders(
-            ConsulAgents agents,
-            ExplicitSettings explicit,
-            List<String> addresses,
-            Map<String, ApiAnswer<AgentReport>> answers) {
-        Set<String> answered = new HashSet<>(answers.keySet());
-        answered.removeIf(address -> !hasAnswered(answers.get(address)));
+    /// One for each leader that the agents without a report name. A report needs a token, and so perhaps HTTPS.
+    private static Collection<LedCluster> clustersOfSilent(
+            ConsulAgents agents, List<String> addresses, Map<String, ApiAnswer<AgentReport>> answers) {
         List<String> silent = addresses.stream()
-                .filter(address -> !answered.contains(address))
+                .filter(address -> !hasAnswered(answers.get(address)))
                 .toList();
-        return agents.ledClusters(silent, TIMEOUT).stream()
-                .filter(cluster -> isOwnDatacenter(explicit, cluster.datacenter()))
-                .filter(cluster -> !hasThisServer(explicit, cluster.peers()))
-                .map(cluster -> Member.host(cluster.leader()))
-                .filter(leader -> !answered.contains(leader))
-                .collect(Collectors.toSet());
+        return agents.ledClusters(silent, PATIENCE_WITHOUT_TOKEN).stream()
+                .collect(Collectors.toMap(
+                        LedCluster::leader,
+                        cluster -> cluster,
+                        BinaryOperator.maxBy(Comparator.comparingLong(LedCluster::reachedIndex))))
+                .values();
     }
 
     private ApiAnswer<AgentReport> askLeader(ConsulClient own, String host) {
@@ -149,19 +156,14 @@ final class EmptyClusterGuard {
         }
         throw new LaunchException(
                 LaunchException.FAILED,
-                host + " leads a cluster without this server, and can't be asked whether that is an empty one, which"
-                        + " would replace this server's data (" + answer.describe() + "): let the servers reach each"
-                        + " other's HTTPS, or set CONSUL_QUORUM_RECOVERY=off to start unchecked");
+                host + " leads a cluster that may be an empty one, which would replace this server's data, and can't be"
+                        + " asked (" + answer.describe() + "): open the HTTPS port among the servers, and check their"
+                        + " certificates. To start unchecked, set CONSUL_QUORUM_RECOVERY=off");
     }
 
     /// A denial counts, since a cluster whose launchers have no token must still start.
     private static boolean hasAnswered(@Nullable ApiAnswer<AgentReport> answer) {
         return answer instanceof ApiAnswer.Ok || answer instanceof ApiAnswer.Denied;
-    }
-
-    private boolean hasThisServer(ExplicitSettings explicit, List<String> peers) {
-        Set<InetAddress> own = Addresses.own(explicit, plan.membership().identity());
-        return peers.stream().anyMatch(peer -> Addresses.isOwn(peer, own, Integer.toString(explicit.rpcPort())));
     }
 
     /// If part of the configuration can't be read, the datacenter is unknown, and every server counts.

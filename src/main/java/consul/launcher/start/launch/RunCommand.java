@@ -150,7 +150,8 @@ public final class RunCommand {
             return;
         }
         // An earlier start may have had room elsewhere.
-        for (GeneratedFiles files : context.placesOfGeneratedFiles(plan.dataDirectory())) {
+        int uid = context.credentials().uid();
+        for (GeneratedFiles files : GeneratedFiles.places(context.proc(), uid, plan.dataDirectory())) {
             try {
                 files.remove();
             } catch (IOException e) {

@@ -274,16 +274,18 @@ public record ClusterStatus(
                 .filter(row -> row.votes() && !row.answers() && !row.isLate())
                 .findFirst();
         if (silent.isPresent()) {
-            return Optional.of("the voter " + silent.get().name() + " doesn't answer, or isn't alive");
+            return Optional.of("the voter " + silent.get().name()
+                    + (silent.get().state().equals("alive")
+                            ? " is alive, but can't be asked from here; 'consul-launcher doctor' may say why"
+                            : " isn't alive"));
         }
         if (survivesZone().isPresent()) {
             return Optional.of("the loss of one zone may end the quorum");
         }
         boolean isOnlyLate = servers.rows().stream().anyMatch(ServerTable.Row::isLate);
-        // That a client can't ask the servers, as without a certificate, says nothing about them.
-        boolean isNoneAsked =
-                !servers.rows().isEmpty() && servers.rows().stream().noneMatch(ServerTable.Row::answers);
-        return isOnlyLate || isNoneAsked ? Optional.empty() : Optional.of("the servers' zones aren't known");
+        return isOnlyLate || servers.isClientShutOut()
+                ? Optional.empty()
+                : Optional.of("the servers' zones aren't known");
     }
 
     private Finding ofProtections(List<Protection> withOneCause) {

@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 /// The servers of a cluster, from gossip and from their own answers. Needs no leader.
 ///
 /// @param expected how many servers the cluster is meant to have; 0 if that isn't known
-public record ServerTable(List<Row> rows, int expected) {
+/// @param isClientShutOut whether the local agent is a client that can't connect to any server's API, as without a
+///     certificate. That says nothing about the servers
+public record ServerTable(List<Row> rows, int expected, boolean isClientShutOut) {
 
     public enum Vote {
         LEADER,
@@ -87,7 +89,10 @@ public record ServerTable(List<Row> rows, int expected) {
             rows.add(rowWithoutGossip(voter, answer, vote, longest));
         }
         rows.sort(Comparator.comparing(Row::name));
-        return new ServerTable(rows, Member.clusterSize(members, size));
+        boolean isShutOut = answers.isFromClientWithoutAccess()
+                && answers.byServer().values().stream()
+                        .noneMatch(answer -> answer instanceof ApiAnswer.Ok || answer instanceof ApiAnswer.Denied);
+        return new ServerTable(rows, Member.clusterSize(members, size), isShutOut);
     }
 
     /// The report with the most recent raft log of this cluster.

@@ -169,7 +169,7 @@ final class ClusterFindingsTest {
                 excessMinQuorum);
         return new ClusterStatus(
                 facts,
-                new ServerTable(servers, 3),
+                new ServerTable(servers, 3, /* isClientShutOut= */ false),
                 Voters.UNKNOWN,
                 clients,
                 new Protections(states),

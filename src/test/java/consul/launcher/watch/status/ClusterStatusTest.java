@@ -55,7 +55,7 @@ final class ClusterStatusTest {
                 Optional.ofNullable(disk),
                 Optional.empty());
         var servers = new ServerTable(
-                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3);
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3, /* isClientShutOut= */ false);
 
         var status = status(facts, servers, GOOD);
 
@@ -67,7 +67,26 @@ final class ClusterStatusTest {
 
     @Test
     void namesASilentVoterInsteadOfBlamingTheZones() {
-        assertEquals(List.of("the voter i-1 doesn't answer, or isn't alive"), textsOf("ab-", GOOD));
+        assertEquals(
+                List.of("the voter i-1 is alive, but can't be asked from here; 'consul-launcher doctor' may say why"),
+                textsOf("ab-", GOOD));
+    }
+
+    @Test
+    void findsNoFaultInTheClusterIfAClientCannotConnectToTheServers() {
+        var facts = new AlarmFacts(
+                true,
+                false,
+                Optional.empty(),
+                Optional.of(1),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+
+        var status = status(facts, new ServerTable(List.of(), 3, /* isClientShutOut= */ true), GOOD);
+
+        assertEquals(List.of(), status.findings());
     }
 
     @Test
@@ -110,7 +129,7 @@ final class ClusterStatusTest {
                 Optional.of(10),
                 Optional.empty());
         var servers = new ServerTable(
-                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3);
+                zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3, /* isClientShutOut= */ false);
         var status = status(facts, servers, recovery);
         return status.findings().stream().map(ClusterStatus.Finding::text).toList();
     }
