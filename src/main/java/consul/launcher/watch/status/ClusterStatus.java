@@ -274,10 +274,11 @@ public record ClusterStatus(
                 .filter(row -> row.votes() && !row.answers() && !row.isLate())
                 .findFirst();
         if (silent.isPresent()) {
-            return Optional.of("the voter " + silent.get().name()
-                    + (silent.get().state().equals("alive")
-                            ? " is alive, but can't be asked from here; 'consul-launcher doctor' may say why"
-                            : " isn't alive"));
+            // The cause may be on this side, such as a missing client certificate.
+            String rest = silent.get().state().equals("alive")
+                    ? " this command, although it is alive; 'consul-launcher doctor' may say why"
+                    : ", or isn't alive";
+            return Optional.of("the voter " + silent.get().name() + " doesn't answer" + rest);
         }
         if (survivesZone().isPresent()) {
             return Optional.of("the loss of one zone may end the quorum");

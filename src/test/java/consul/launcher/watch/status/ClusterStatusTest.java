@@ -68,7 +68,8 @@ final class ClusterStatusTest {
     @Test
     void namesASilentVoterInsteadOfBlamingTheZones() {
         assertEquals(
-                List.of("the voter i-1 is alive, but can't be asked from here; 'consul-launcher doctor' may say why"),
+                List.of("the voter i-1 doesn't answer this command, although it is alive;"
+                        + " 'consul-launcher doctor' may say why"),
                 textsOf("ab-", GOOD));
     }
 
@@ -81,7 +82,7 @@ final class ClusterStatusTest {
                 Optional.of(1),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                Optional.of(10),
                 Optional.empty());
 
         var status = status(facts, new ServerTable(List.of(), 3, /* isClientShutOut= */ true), GOOD);
