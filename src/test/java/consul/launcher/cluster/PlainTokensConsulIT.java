@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the network between three servers and a client shows, with ACLs and the configuration of docs/tls.md. This
 /// class's [#main] plays it in a network namespace.
-@Tag("slow")
+@Tag("nightly")
 @Needs({"nft", "python3", Needs.NAMESPACES})
 final class PlainTokensConsulIT {
 
