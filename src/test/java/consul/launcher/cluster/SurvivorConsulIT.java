@@ -28,6 +28,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class SurvivorConsulIT extends WithTaggedServers {
 
     private static final String DIVERGED = "this server's raft log is another cluster's";
+    private static final String CHECK = """
+            {"Node": "other", "Address": "192.0.2.1", "Check": {"Name": "other", "Status": "critical"}}""";
 
     @Test
     void recoversBesideAClientWithTheTagAndNamesAnInstanceThatWouldBlock() {
@@ -141,13 +143,22 @@ final class SurvivorConsulIT extends WithTaggedServers {
         LocalAgent survivor = returnLateWithHttps(servers.getFirst());
 
         assertFalse(survivor.process().isAlive(), survivor::logTail);
-        survivor.awaitLog("leads a cluster that may be an empty one");
+        survivor.awaitLog("a cluster that may be an empty one");
+
+        // ECS starts the task again and again, while that cluster's log grows, or it loses its leader.
+        writeKeys(empty.getLast());
+        writeKeys(empty.getLast());
+        assertEquals(200, empty.getLast().put("/v1/catalog/register", CHECK));
+        assertFalse(returnLateWithHttps(survivor).process().isAlive(), "beside a longer log");
+        empty.get(1).kill();
+        LocalCluster.until("no leader", () -> empty.getLast().leader().isEmpty());
+        assertFalse(returnLateWithHttps(survivor).process().isAlive(), "beside no leader");
     }
 
     @Tag("slow")
     @Test
     void startsBesideItsOwnLeaderWhoseHttpsIsClosed() throws IOException {
-        prepare(3, "");
+        prepare(3, "\"disable_coordinates\": true, ");
         List<LocalAgent> servers = form(3);
         awaitCompleteLog(servers.getFirst());
         servers.getFirst().kill();
@@ -169,7 +180,7 @@ final class SurvivorConsulIT extends WithTaggedServers {
         Path mark = before.data().resolve("launcher/caught-up");
         String anHourAgo = Instant.now().minusSeconds(3600).toString();
         Files.writeString(mark, Files.readString(mark).replaceFirst("\\S+", anHourAgo));
-        Path tls = cluster.share("tls");
+        Path tls = Files.createTempDirectory(cluster.share("tls"), "server");
         var _ = ClusterSecrets.certificates(cluster.consul(), tls, 365);
         variables.put("CONSUL_HTTP_TOKEN", "a-token");
         LocalAgent server = startServer(1, """

@@ -27,7 +27,7 @@ final class NewestFormatConsulIT {
 
     /// These aren't new, but [ClusterLife] leaves them only by chance, or never.
     private static final Pattern UNRECORDED = Pattern.compile("""
-            launcher/(complete|cut-off|diverged|fatal-.?|faults|order|other-cluster)(:.*)?
+            launcher/(complete|cut-off|diverged|fatal-.?|faults|order|other-cluster|unasked-cluster)(:.*)?
             | launcher/restore-(incident|order|trial)
             | launcher/report:.(decidesAt|excessLoss)
             | store/replaced-.*

@@ -153,16 +153,19 @@ public final class ConsulClient {
 
     /// An index that the leader's raft log has reached, from the latest change of a check or of a network coordinate.
     /// Needs no token, since Consul also gives the index of a list that ACLs have emptied.
-    public ApiAnswer<Long> reachedIndex() {
-        return indexOf("/v1/health/state/critical?leader")
-                .then(ofChecks -> indexOf("/v1/coordinate/nodes?leader").map(other -> Math.max(ofChecks, other)));
+    /// A request that fails proves no index, and so counts as 0.
+    public long reachedIndex() {
+        return Math.max(indexOf("/v1/health/state/critical?leader"), indexOf("/v1/coordinate/nodes?leader"));
     }
 
-    private ApiAnswer<Long> indexOf(String path) {
-        return transport.headers(get(path)).map(headers -> {
-            String index = String.valueOf(headers.get("X-Consul-Index"));
-            return index.matches("[0-9]{1,18}") ? Long.parseLong(index) : 0;
-        });
+    private long indexOf(String path) {
+        return transport
+                .headers(get(path))
+                .toOptional()
+                .map(headers -> headers.get("X-Consul-Index"))
+                .filter(index -> index.matches("[0-9]{1,18}"))
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     /// Checks whether the agent serves HTTP, by requesting a page that needs neither a token nor a server.

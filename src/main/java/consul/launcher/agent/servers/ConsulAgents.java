@@ -101,25 +101,22 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     /// What an agent tells of its cluster without a token, and so also by plain HTTP.
     ///
-    /// @param leader its raft address
-    /// @param reachedIndex the leader's log is at least that long; 0 if the agent doesn't tell
-    public record LedCluster(String datacenter, String leader, long reachedIndex) {}
+    /// @param peers raft addresses, as the `leader` is
+    /// @param reachedIndex the leader's log is at least that long
+    public record ClusterView(String datacenter, List<String> peers, Optional<String> leader, long reachedIndex) {}
 
-    /// The clusters of those agents that answer, and know a leader.
-    public List<LedCluster> ledClusters(Collection<String> addresses, Duration within) {
-        return inParallel(addresses, address -> ledCluster(opener.apply(address)), within).values().stream()
+    /// The views of those agents that answer.
+    public List<ClusterView> views(Collection<String> addresses, Duration within) {
+        return inParallel(addresses, address -> viewOf(opener.apply(address)), within).values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
-                .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static ApiAnswer<Optional<LedCluster>> ledCluster(ConsulClient agent) {
-        return agent.leader().then(leader -> {
-            if (leader.isEmpty()) {
-                return new ApiAnswer.Ok<>(Optional.empty());
-            }
-            long index = agent.reachedIndex().toOptional().orElse(0L);
-            return new DatacenterClient(agent).name().map(name -> Optional.of(new LedCluster(name, leader, index)));
+    private static ApiAnswer<ClusterView> viewOf(ConsulClient agent) {
+        return agent.peers().then(peers -> {
+            Optional<String> leader = agent.leader().toOptional().filter(address -> !address.isEmpty());
+            long index = leader.isPresent() ? agent.reachedIndex() : 0;
+            return new DatacenterClient(agent).name().map(name -> new ClusterView(name, peers, leader, index));
         });
     }
 

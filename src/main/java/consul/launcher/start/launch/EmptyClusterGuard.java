@@ -16,7 +16,7 @@ import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ConsulAgents;
-import consul.launcher.agent.servers.ConsulAgents.LedCluster;
+import consul.launcher.agent.servers.ConsulAgents.ClusterView;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.start.context.LaunchException;
@@ -28,14 +28,11 @@ import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The checks before Consul's start that keep an empty cluster from replacing a cluster that has data. Finds and asks
@@ -44,11 +41,11 @@ final class EmptyClusterGuard {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /// For four requests to each agent. One that can't be reached takes only the time of the first.
-    private static final Duration PATIENCE_WITHOUT_TOKEN = TIMEOUT.multipliedBy(4);
+    /// For five requests to each agent. One that can't be reached takes only the time of the first.
+    private static final Duration PATIENCE_WITHOUT_TOKEN = TIMEOUT.multipliedBy(5);
 
-    /// For a leader that is known to run. With a tenth of a processor, a JVM's first TLS handshake takes many seconds.
-    private static final Duration PATIENCE_WITH_LEADER = Duration.ofSeconds(30);
+    /// For a server that is known to run. With a tenth of a processor, a JVM's first TLS handshake takes many seconds.
+    private static final Duration PATIENCE_IN_DOUBT = Duration.ofSeconds(30);
 
     private final LaunchPlan plan;
     private final LauncherContext context;
@@ -94,21 +91,31 @@ final class EmptyClusterGuard {
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {
-        // After a refusal, a long log proves nothing: the other cluster's has grown since.
-        long safeIndex = startRule.recordedProblems().isEmpty()
-                ? CaughtUpMark.read(files).map(CaughtUpMark::index).orElse(0L)
-                : Long.MAX_VALUE;
-        Optional<String> refusal = startRule.refusal(() -> taggedServers(safeIndex));
+        boolean wasRefused = MarkFile.unaskedCluster(files).exists()
+                || !startRule.recordedProblems().isEmpty();
+        long ownIndex = CaughtUpMark.read(files).map(CaughtUpMark::index).orElse(0L);
+        Optional<String> refusal =
+                startRule.refusal(() -> taggedServers(view -> serversInDoubt(view, wasRefused, ownIndex)));
         if (refusal.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, refusal.get());
         }
+        MarkFile.unaskedCluster(files).delete();
+    }
+
+    /// The raft addresses of the servers that must answer. After a refusal neither a long log nor a missing leader
+    /// proves anything: ECS keeps restarting the task, while the other cluster goes on.
+    private static List<String> serversInDoubt(ClusterView view, boolean wasRefused, long ownIndex) {
+        if (wasRefused) {
+            return view.peers();
+        }
+        return view.reachedIndex() < ownIndex ? view.leader().stream().toList() : List.of();
     }
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     ///
-    /// @param safeIndex a leader whose log has reached it needn't answer
-    /// @throws LaunchException if a leader that may be another cluster's can't be asked
-    private List<AgentReport> taggedServers(long safeIndex) {
+    /// @param inDoubt see [#serversInDoubt]
+    /// @throws LaunchException if one of those runs, but can't be asked
+    private List<AgentReport> taggedServers(Function<ClusterView, List<String>> inDoubt) {
         var search =
                 new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
         ServerSearch found = search.askOperator(plan.discovery(), context.log());
@@ -120,45 +127,43 @@ final class EmptyClusterGuard {
         var agents = new ConsulAgents(own, own::at);
         var explicit = ExplicitSettings.of(plan.agentArguments());
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>(agents.ask(found.addresses(), TIMEOUT));
-        for (LedCluster cluster : clustersOfSilent(agents, found.addresses(), answers)) {
-            String leader = Member.host(cluster.leader());
-            boolean isInDoubt = cluster.reachedIndex() < safeIndex && !hasAnswered(answers.get(leader));
-            if (isInDoubt && isOwnDatacenter(explicit, cluster.datacenter())) {
-                answers.put(leader, askLeader(own, leader));
-            }
-        }
+
+        // A report needs a token, and so perhaps HTTPS. A view needs neither.
+        List<String> silent = found.addresses().stream()
+                .filter(address -> !hasAnswered(answers.get(address)))
+                .toList();
+        List<String> needed = agents.views(silent, PATIENCE_WITHOUT_TOKEN).stream()
+                .filter(view -> isOwnDatacenter(explicit, view.datacenter()))
+                .flatMap(view -> inDoubt.apply(view).stream())
+                .map(Member::host)
+                .distinct()
+                .filter(host -> !hasAnswered(answers.get(host)))
+                .toList();
+        needed.forEach(host -> answers.put(host, askInDoubt(own, host)));
         return answers.values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
                 .filter(server -> isOwnDatacenter(explicit, server.agent().datacenter()))
                 .toList();
     }
 
-    /// One for each leader that the agents without a report name. A report needs a token, and so perhaps HTTPS.
-    private static Collection<LedCluster> clustersOfSilent(
-            ConsulAgents agents, List<String> addresses, Map<String, ApiAnswer<AgentReport>> answers) {
-        List<String> silent = addresses.stream()
-                .filter(address -> !hasAnswered(answers.get(address)))
-                .toList();
-        return agents.ledClusters(silent, PATIENCE_WITHOUT_TOKEN).stream()
-                .collect(Collectors.toMap(
-                        LedCluster::leader,
-                        cluster -> cluster,
-                        BinaryOperator.maxBy(Comparator.comparingLong(LedCluster::reachedIndex))))
-                .values();
-    }
-
-    private ApiAnswer<AgentReport> askLeader(ConsulClient own, String host) {
-        ConsulClient leader = own.at(host, PATIENCE_WITH_LEADER);
-        ApiAnswer<AgentReport> answer = new ConsulAgents(leader, leader::at).self();
-        // A leader that has just died is still named for some seconds, and overwrites nothing.
-        if (hasAnswered(answer) || !(leader.leader() instanceof ApiAnswer.Ok)) {
+    private ApiAnswer<AgentReport> askInDoubt(ConsulClient own, String host) {
+        ConsulClient server = own.at(host, PATIENCE_IN_DOUBT);
+        ApiAnswer<AgentReport> answer = new ConsulAgents(server, server::at).self();
+        // A server that has died is still named for a while, and overwrites nothing.
+        if (hasAnswered(answer) || !(server.leader() instanceof ApiAnswer.Ok)) {
             return answer;
+        }
+        try {
+            MarkFile.unaskedCluster(files).write();
+        } catch (IOException e) {
+            // A full disk must not cancel the refusal. The next start compares the indexes again.
         }
         throw new LaunchException(
                 LaunchException.FAILED,
-                host + " leads a cluster that may be an empty one, which would replace this server's data, and can't be"
-                        + " asked (" + answer.describe() + "): open the HTTPS port among the servers, and check their"
-                        + " certificates. To start unchecked, set CONSUL_QUORUM_RECOVERY=off");
+                host + " is a server of a cluster that may be an empty one, which would replace this server's data, and"
+                        + " it can't be asked (" + answer.describe() + "): first check that it has your data. Then open"
+                        + " the HTTPS port among the servers, and check their certificates. To start unchecked, set"
+                        + " CONSUL_QUORUM_RECOVERY=off");
     }
 
     /// A denial counts, since a cluster whose launchers have no token must still start.

@@ -37,6 +37,7 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
         files.delete(CaughtUpMark.FILE);
         files.delete(LauncherFiles.LEDGER_COMPLETE);
         files.delete(OTHER_CLUSTER);
+        MarkFile.unaskedCluster(files).delete();
         MarkFile.diverged(files).delete();
     }
 
