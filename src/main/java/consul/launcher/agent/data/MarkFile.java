@@ -17,11 +17,6 @@ public record MarkFile(LauncherFiles files, String name) {
         return new MarkFile(files, "launcher/diverged");
     }
 
-    /// The last start was refused, since a server that may be another cluster's couldn't be asked.
-    public static MarkFile unaskedCluster(LauncherFiles files) {
-        return new MarkFile(files, "launcher/unasked-cluster");
-    }
-
     /// A task that had passed its health check found the quorum lost, and the server hasn't worked since.
     public static MarkFile quorumLost(LauncherFiles files) {
         return new MarkFile(files, "launcher/quorum-lost");

@@ -5,11 +5,9 @@ import consul.launcher.agent.api.ApiLocation;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
-import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
-import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.StoredNode;
@@ -26,13 +24,13 @@ import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.raftlog.ServerStartRule;
+import consul.launcher.watch.raftlog.UnaskedServers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The checks before Consul's start that keep an empty cluster from replacing a cluster that has data. Finds and asks
@@ -52,6 +50,7 @@ final class EmptyClusterGuard {
     private final Settings settings;
     private final LauncherFiles files;
     private final ServerStartRule startRule;
+    private final UnaskedServers unasked;
 
     EmptyClusterGuard(LaunchPlan plan, LauncherContext context) {
         this.plan = plan;
@@ -59,6 +58,7 @@ final class EmptyClusterGuard {
         this.settings = context.settings().with(plan.discovery().implied());
         this.files = new LauncherFiles(plan.dataDirectory());
         this.startRule = new ServerStartRule(files, context.clock());
+        this.unasked = new UnaskedServers(files);
     }
 
     /// For a supervised agent.
@@ -74,6 +74,7 @@ final class EmptyClusterGuard {
             } else if (plan.has(Safeguard.EMPTY_CLUSTER_CHECK)) {
                 refuseToJoinAnotherCluster();
             }
+            unasked.forget();
         } catch (IOException e) {
             context.log().warn("can't check whether an empty cluster replaces one with data: " + e.getMessage());
         }
@@ -91,31 +92,16 @@ final class EmptyClusterGuard {
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {
-        boolean wasRefused = MarkFile.unaskedCluster(files).exists()
-                || !startRule.recordedProblems().isEmpty();
-        long ownIndex = CaughtUpMark.read(files).map(CaughtUpMark::index).orElse(0L);
-        Optional<String> refusal =
-                startRule.refusal(() -> taggedServers(view -> serversInDoubt(view, wasRefused, ownIndex)));
+        Optional<String> refusal = startRule.refusal(this::taggedServers);
         if (refusal.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, refusal.get());
         }
-        MarkFile.unaskedCluster(files).delete();
-    }
-
-    /// The raft addresses of the servers that must answer. After a refusal neither a long log nor a missing leader
-    /// proves anything: ECS keeps restarting the task, while the other cluster goes on.
-    private static List<String> serversInDoubt(ClusterView view, boolean wasRefused, long ownIndex) {
-        if (wasRefused) {
-            return view.peers();
-        }
-        return view.reachedIndex() < ownIndex ? view.leader().stream().toList() : List.of();
     }
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     ///
-    /// @param inDoubt see [#serversInDoubt]
-    /// @throws LaunchException if one of those runs, but can't be asked
-    private List<AgentReport> taggedServers(Function<ClusterView, List<String>> inDoubt) {
+    /// @throws LaunchException if a server that must answer runs, but can't be asked
+    private List<AgentReport> taggedServers() throws IOException {
         var search =
                 new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
         ServerSearch found = search.askOperator(plan.discovery(), context.log());
@@ -128,37 +114,37 @@ final class EmptyClusterGuard {
         var explicit = ExplicitSettings.of(plan.agentArguments());
         Map<String, ApiAnswer<AgentReport>> answers = new HashMap<>(agents.ask(found.addresses(), TIMEOUT));
 
-        // A report needs a token, and so perhaps HTTPS. A view needs neither.
         List<String> silent = found.addresses().stream()
                 .filter(address -> !hasAnswered(answers.get(address)))
                 .toList();
-        List<String> needed = agents.views(silent, PATIENCE_WITHOUT_TOKEN).stream()
+        List<ClusterView> views = agents.views(silent, PATIENCE_WITHOUT_TOKEN).stream()
                 .filter(view -> isOwnDatacenter(explicit, view.datacenter()))
-                .flatMap(view -> inDoubt.apply(view).stream())
-                .map(Member::host)
-                .distinct()
-                .filter(host -> !hasAnswered(answers.get(host)))
                 .toList();
-        needed.forEach(host -> answers.put(host, askInDoubt(own, host)));
+        for (String host : unasked.inDoubt(views, !startRule.recordedProblems().isEmpty())) {
+            if (hasAnswered(answers.get(host)) || !runs(own, host)) {
+                continue;
+            }
+            ConsulClient server = own.at(host, PATIENCE_IN_DOUBT);
+            ApiAnswer<AgentReport> answer = new ConsulAgents(server, server::at).self();
+            if (!hasAnswered(answer) && runs(own, host)) {
+                unasked.remember(host, views, found.addresses());
+                throw refusalOfUnasked(host, answer);
+            }
+            answers.put(host, answer);
+        }
         return answers.values().stream()
                 .flatMap(answer -> answer.toOptional().stream())
                 .filter(server -> isOwnDatacenter(explicit, server.agent().datacenter()))
                 .toList();
     }
 
-    private ApiAnswer<AgentReport> askInDoubt(ConsulClient own, String host) {
-        ConsulClient server = own.at(host, PATIENCE_IN_DOUBT);
-        ApiAnswer<AgentReport> answer = new ConsulAgents(server, server::at).self();
-        // A server that has died is still named for a while, and overwrites nothing.
-        if (hasAnswered(answer) || !(server.leader() instanceof ApiAnswer.Ok)) {
-            return answer;
-        }
-        try {
-            MarkFile.unaskedCluster(files).write();
-        } catch (IOException e) {
-            // A full disk must not cancel the refusal. The next start compares the indexes again.
-        }
-        throw new LaunchException(
+    /// A server that has died is still named for a while, and overwrites nothing.
+    private static boolean runs(ConsulClient own, String host) {
+        return own.at(host).leader() instanceof ApiAnswer.Ok;
+    }
+
+    private static LaunchException refusalOfUnasked(String host, ApiAnswer<AgentReport> answer) {
+        return new LaunchException(
                 LaunchException.FAILED,
                 host + " is a server of a cluster that may be an empty one, which would replace this server's data, and"
                         + " it can't be asked (" + answer.describe() + "): first check that it has your data. Then open"

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Decides from a server's data directory and the other servers' answers whether its Consul may start.
@@ -37,14 +36,17 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
         files.delete(CaughtUpMark.FILE);
         files.delete(LauncherFiles.LEDGER_COMPLETE);
         files.delete(OTHER_CLUSTER);
-        MarkFile.unaskedCluster(files).delete();
         MarkFile.diverged(files).delete();
     }
 
+    /// Asks the servers that have the cluster's tag, and returns their answers.
+    @FunctionalInterface
+    public interface Survey {
+        List<AgentReport> get() throws IOException;
+    }
+
     /// Why a server with raft data must not start; empty if it may.
-    ///
-    /// @param taggedServers asks the servers that have the cluster's tag, and returns their answers
-    public Optional<String> refusal(Supplier<List<AgentReport>> taggedServers) throws IOException {
+    public Optional<String> refusal(Survey taggedServers) throws IOException {
         Optional<CaughtUpMark> mark = CaughtUpMark.read(files).filter(this::isOld);
         if (mark.isEmpty()) {
             return Optional.empty();
