@@ -241,7 +241,7 @@ final class FirstStartConsulIT {
 
         String said = cluster.ask(client, "doctor").exits(1).stdout();
 
-        assertTrue(said.contains("no answer from http://" + elsewhere), said);
+        assertTrue(said.contains("is set to http://" + elsewhere + ", but the agent listens at"), said);
     }
 
     @Test
