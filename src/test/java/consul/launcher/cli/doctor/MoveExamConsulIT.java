@@ -49,7 +49,7 @@ final class MoveExamConsulIT {
     }
 
     @Test
-    void writesNeitherAFileNorARaftEntry() {
+    void createsNoFileAndLeavesTheCheckOfWritesOut() {
         LocalAgent old = start(Entrypoint.SCRIPT);
         old.awaitLog("member joined, marking health alive");
         List<Path> files = Unchecked.tree(old.data().resolve("..").normalize());

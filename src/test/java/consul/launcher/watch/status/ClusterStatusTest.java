@@ -20,6 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What follows from the facts of a cluster.
 final class ClusterStatusTest {
 
+    private static final AlarmFacts SOUND = new AlarmFacts(
+            true,
+            false,
+            Optional.empty(),
+            Optional.of(1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(10),
+            Optional.empty());
+
     private static final ProtectionState GOOD = new ProtectionState(ProtectionState.Kind.ON, "");
 
     /// An empty cell is a value that can't be read. Each letter of the zones is a voter; `-` is one that is silent.
@@ -75,17 +85,7 @@ final class ClusterStatusTest {
 
     @Test
     void findsNoFaultInTheClusterIfAClientCannotConnectToTheServers() {
-        var facts = new AlarmFacts(
-                true,
-                false,
-                Optional.empty(),
-                Optional.of(1),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(10),
-                Optional.empty());
-
-        var status = status(facts, new ServerTable(List.of(), 3, /* isClientShutOut= */ true), GOOD);
+        var status = status(SOUND, new ServerTable(List.of(), 3, /* isClientShutOut= */ true), GOOD);
 
         assertEquals(List.of(), status.findings());
     }
@@ -120,18 +120,9 @@ final class ClusterStatusTest {
 
     /// Of a cluster whose leader says that it tolerates a failure.
     private static List<String> textsOf(String zones, ProtectionState recovery) {
-        var facts = new AlarmFacts(
-                true,
-                false,
-                Optional.empty(),
-                Optional.of(1),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(10),
-                Optional.empty());
         var servers = new ServerTable(
                 zones.chars().mapToObj(ClusterStatusTest::voterIn).toList(), 3, /* isClientShutOut= */ false);
-        var status = status(facts, servers, recovery);
+        var status = status(SOUND, servers, recovery);
         return status.findings().stream().map(ClusterStatus.Finding::text).toList();
     }
 
