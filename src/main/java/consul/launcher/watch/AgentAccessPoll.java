@@ -4,6 +4,8 @@ import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
@@ -67,18 +69,24 @@ final class AgentAccessPoll {
             return;
         }
         ApiAnswer<AgentSelf> self = agent.self();
-        if (self instanceof ApiAnswer.Foreign) {
-            foundAnotherAgent(self);
-            return;
+        switch (self) {
+            case ApiAnswer.Foreign<?> _ -> foundAnotherAgent(self);
+            case Failed<?> failure when failure.isTemporary() -> {}
+            case Failed<?> _ -> foundOwnAgent(Optional.empty(), knowsTokens, now);
+            case Ok(AgentSelf known) -> foundOwnAgent(Optional.of(known.nodeName()), knowsTokens, now);
         }
+    }
+
+    /// @param node its name; empty if the token may not read it
+    private void foundOwnAgent(Optional<String> node, boolean knowsTokens, Instant now) {
         phase = Phase.IDENTIFIED;
         if (!knowsTokens) {
             return;
         }
-        if (self instanceof ApiAnswer.Ok && agent.hasAclsOff()) {
+        if (node.isPresent() && agent.hasAclsOff()) {
             finish();
         } else {
-            checkRules(self instanceof ApiAnswer.Ok(AgentSelf known) ? known.nodeName() : "");
+            checkRules(node);
         }
         if (phase != Phase.DONE) {
             backoff.failed(now);
@@ -102,8 +110,7 @@ final class AgentAccessPoll {
         }
     }
 
-    /// An answer that has no information about rules, as when ACLs are off, also ends the check.
-    private void checkRules(String node) {
+    private void checkRules(Optional<String> node) {
         ApiAnswer<Set<AclRule>> answer = agent.lacking(ApiFeature.rules(features), node);
         Optional<Problem> forbidden = ApiFeature.withForbiddenWrites(features).filter(_ -> answer.forbidsWrites());
         if (forbidden.isPresent()) {
@@ -111,20 +118,28 @@ final class AgentAccessPoll {
             features.stream().map(ApiFeature::observeForbiddenWrites).forEach(observations);
             return;
         }
-        if ((answer.isTokenDenied() && awaitsAgentToken()) || awaitsPrimary(answer)) {
-            return;
+        switch (answer) {
+            case Ok(Set<AclRule> lacking) when lacking.isEmpty() -> finish();
+            case Ok(Set<AclRule> lacking) -> warnOfRules(lacking);
+            case Failed<?> failure when failure.isTokenDenied() -> warnOfUnknownToken();
+            case Failed<?> failure when failure.isTemporary() -> {}
+            // This agent never tells about rules, as when `http_config` blocks the endpoint.
+            case Failed<?> _ -> finish();
         }
-        if (answer.isTokenDenied()) {
-            warn(ApiFeature.withUnknownToken(features) + ": " + ApiFeature.REMEDY);
-            features.stream().map(ApiFeature::observeUnknownToken).forEach(observations);
-            return;
-        }
-        if (answer instanceof ApiAnswer.Ok(Set<AclRule> lacking) && !lacking.isEmpty()) {
+    }
+
+    private void warnOfRules(Set<AclRule> lacking) {
+        if (!awaitsPrimary()) {
             warn(ApiFeature.withoutRules(features, lacking) + ": " + ApiFeature.REMEDY);
             observe(lacking);
-            return;
         }
-        finish();
+    }
+
+    private void warnOfUnknownToken() {
+        if (!awaitsAgentToken() && !awaitsPrimary()) {
+            warn(ApiFeature.withUnknownToken(features) + ": " + ApiFeature.REMEDY);
+            features.stream().map(ApiFeature::observeUnknownToken).forEach(observations);
+        }
     }
 
     /// Whether the leader has yet to create the agent's token. [TokenPoll] warns if that takes too long.
@@ -132,8 +147,10 @@ final class AgentAccessPoll {
         if (!agent.security().managesAcls()) {
             return false;
         }
-        var answer = new AclClient(agent).unknown(List.of(Variables.CONSUL_ACL_AGENT_TOKEN));
-        return !answer.equals(new ApiAnswer.Ok<>(List.of()));
+        return switch (new AclClient(agent).unknown(List.of(Variables.CONSUL_ACL_AGENT_TOKEN))) {
+            case Ok(var unknown) -> !unknown.isEmpty();
+            case Failed<?> _ -> true;
+        };
     }
 
     private void observe(Set<AclRule> lacking) {
@@ -142,9 +159,8 @@ final class AgentAccessPoll {
 
     /// Whether a secondary datacenter denies a rule because it can't reach its primary datacenter. [TokenPoll] warns of
     /// that.
-    private boolean awaitsPrimary(ApiAnswer<Set<AclRule>> lacking) {
-        boolean allowsAll = lacking.equals(new ApiAnswer.Ok<>(Set.of()));
-        return !allowsAll && new DatacenterClient(agent).isCutOffFromPrimary();
+    private boolean awaitsPrimary() {
+        return new DatacenterClient(agent).isCutOffFromPrimary();
     }
 
     private void finish() {

@@ -49,14 +49,14 @@ final class OutageEvidence {
         return running;
     }
 
-    /// A successful search finds at least this instance. After a failed search, the previous result is kept.
     private void askEc2() {
-        ServerSearch found = search.get();
+        ServerSearch result = search.get();
         nextSearch = clock.instant().plus(SEARCH_INTERVAL);
-        found.problems().forEach(log::warn);
-        if (!found.allAddresses().isEmpty()) {
-            running = found.allAddresses();
-        }
+        result.problems().forEach(log::warn);
+        running = switch (result) {
+            case ServerSearch.Found found -> found.allAddresses();
+            case ServerSearch.Unanswered _ -> running;
+        };
     }
 
     /// Records in the data directory, for the next task, whether the quorum is lost. A task whose health check has

@@ -2,14 +2,14 @@ package consul.launcher.watch;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.common.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 
 /// Keeps the [SnapshotService] registered on whichever server is the leader. This is the launcher's job and not the
 /// operator's, so that the service's check also turns critical if no operator runs or finishes its snapshot round.
@@ -65,11 +65,10 @@ final class SnapshotServicePoll {
     /// Call at each poll that finds a leader, if an invalid variable keeps this server from taking snapshots. Without
     /// the snapshot duty, the [AgentState] doesn't show whether this server is the leader.
     void pollWithoutDuty(Instant leaderSince) {
-        Optional<RaftStats> raft = agent.self().toOptional().flatMap(AgentSelf::raft);
-        if (raft.filter(RaftStats::isLeader).isPresent()) {
-            lead(leaderSince);
-        } else {
-            follow();
+        switch (agent.self()) {
+            case Ok(AgentSelf self) when self.isLeader() -> lead(leaderSince);
+            case Ok<AgentSelf> _ -> follow();
+            case Failed<?> _ -> {}
         }
     }
 }

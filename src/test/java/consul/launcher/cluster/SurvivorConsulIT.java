@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the survivor of an outage does among other instances, snapshots and clusters.
 @Execution(ExecutionMode.CONCURRENT)
@@ -175,6 +177,60 @@ final class SurvivorConsulIT extends WithTaggedServers {
         assertTrue(returned.answers(), returned::logTail);
     }
 
+    @Tag("slow")
+    @Test
+    void staysAwayFromAnEmptyClusterThatDeniesItsToken() throws IOException {
+        leaveDataBesideAnEmptyCluster("-hcl=acl { enabled = true default_policy = \"deny\" }");
+
+        LocalAgent survivor = returnAndAwaitTheCheck();
+
+        assertFalse(survivor.process().isAlive(), survivor::logTail);
+        survivor.awaitLog("a cluster that may be an empty one");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void staysAwayFromARefusedClusterWhileARequestFailsUntilItIsTerminated(boolean ec2Fails) throws IOException {
+        LocalAgent stranger = leaveDataBesideAnEmptyCluster();
+        returnAndAwaitTheCheck().awaitLog("leads a cluster whose log ends");
+
+        if (ec2Fails) {
+            cluster.ec2().command("fault", "api=ec2,times=-1,code=UnauthorizedOperation");
+        } else {
+            stranger.kill();
+        }
+        LocalAgent refused = returnAndAwaitTheCheck();
+        assertFalse(refused.process().isAlive(), refused::logTail);
+
+        cluster.ec2().command("clear", "");
+        lose(stranger, "terminate");
+        LocalAgent started = returnAndAwaitTheCheck();
+        assertTrue(started.answers(), started::logTail);
+    }
+
+    /// Ends the only server, as if it had written much and had been away for long. Returns the new cluster's leader.
+    private LocalAgent leaveDataBesideAnEmptyCluster(String... arguments) throws IOException {
+        prepare(1, "");
+        LocalAgent survivor = form(1).getFirst();
+        survivor.kill();
+        Files.writeString(survivor.data().resolve("launcher/caught-up"), Instant.EPOCH + " 100000\n");
+
+        variables.put("CONSUL_QUORUM_RECOVERY", "off");
+        LocalAgent stranger = startServer(2, arguments);
+        LocalCluster.until(stranger::logTail, () -> stranger.leader().isPresent());
+        variables.put("CONSUL_QUORUM_RECOVERY", "auto");
+        return stranger;
+    }
+
+    /// Starts the first server. Returns once it runs or has ended.
+    private LocalAgent returnAndAwaitTheCheck(String... arguments) {
+        LocalAgent server = startServer(1, arguments);
+        LocalCluster.until(
+                server::logTail, () -> server.answers() || !server.process().isAlive());
+        return server;
+    }
+
     /// Starts the first server with a token and with HTTPS, which the others lack. Returns once it runs or has ended.
     private LocalAgent returnLateWithHttps(LocalAgent before) throws IOException {
         Path mark = before.data().resolve("launcher/caught-up");
@@ -183,13 +239,10 @@ final class SurvivorConsulIT extends WithTaggedServers {
         Path tls = Files.createTempDirectory(cluster.share("tls"), "server");
         var _ = ClusterSecrets.certificates(cluster.consul(), tls, 365);
         variables.put("CONSUL_HTTP_TOKEN", "a-token");
-        LocalAgent server = startServer(1, """
+        return returnAndAwaitTheCheck("""
                 -hcl=ca_file = "DIR/consul-agent-ca.pem" cert_file = "DIR/dc1-server-consul-0.pem"
                 key_file = "DIR/dc1-server-consul-0-key.pem" verify_outgoing = true ports { https = 8501 }
                 """.replace("DIR", tls.toString()));
-        LocalCluster.until(
-                server::logTail, () -> server.answers() || !server.process().isAlive());
-        return server;
     }
 
     private static void writeKeys(LocalAgent agent) {

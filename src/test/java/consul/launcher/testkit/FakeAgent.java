@@ -40,6 +40,9 @@ public final class FakeAgent implements AutoCloseable {
     /// The beginnings of paths that the token may not read.
     public final Set<String> denied = new ConcurrentSkipListSet<>();
 
+    /// The beginnings of paths whose requests fail, as at an overloaded agent.
+    public final Set<String> failing = new ConcurrentSkipListSet<>();
+
     /// Consul's KV; and what else is answered, by path.
     public final Map<String, String> keys = new ConcurrentHashMap<>();
 
@@ -59,6 +62,7 @@ public final class FakeAgent implements AutoCloseable {
     public volatile boolean down;
     public volatile boolean encryptsGossip = true;
 
+    public volatile String primaryDatacenter = "dc1";
     public volatile String leader = "";
     public volatile String state = "Follower";
     public volatile String contact = "50ms";
@@ -171,7 +175,7 @@ public final class FakeAgent implements AutoCloseable {
         if (once != null) {
             return once;
         }
-        if (down) {
+        if (down || failing.stream().anyMatch(path::startsWith)) {
             return reply(503, "down");
         }
         if (denied.stream().anyMatch(path::startsWith)) {
@@ -193,6 +197,8 @@ public final class FakeAgent implements AutoCloseable {
                         configuration.stream()
                                 .map(one -> "\"" + one.address() + "\"")
                                 .collect(Collectors.joining(",", "[", "]")));
+            case "/v1/health/state/critical?leader", "/v1/coordinate/nodes?leader" ->
+                reply(200, "[]").newBuilder().addHeader("X-Consul-Index", index).build();
             case "/v1/agent/self" -> reply(200, self());
             case "/v1/agent/members" -> reply(200, members());
             default -> {
@@ -225,8 +231,10 @@ public final class FakeAgent implements AutoCloseable {
                             String.join(" ", servers));
         }
         return """
-                {"Config": {"NodeName": "%s", "NodeID": "%s", "Datacenter": "dc1", "Server": %s, "Version": "1.8.7"},
-                 "Member": %s, "Meta": {%s}, "Stats": {%s}}""".formatted(name, id, isServer, member(as(Member.Status.ALIVE)), pairs(meta), stats);
+                {"Config": {"NodeName": "%s", "NodeID": "%s", "Datacenter": "dc1", "Server": %s, "Version": "1.8.7",
+                            "PrimaryDatacenter": "%s"},
+                 "Member": %s, "Meta": {%s}, "Stats": {%s}}""".formatted(
+                        name, id, isServer, primaryDatacenter, member(as(Member.Status.ALIVE)), pairs(meta), stats);
     }
 
     private String members() {

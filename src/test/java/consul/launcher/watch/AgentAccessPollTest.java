@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AgentAccessPollTest extends WithWatch {
 
@@ -77,6 +78,32 @@ final class AgentAccessPollTest extends WithWatch {
         awaitLog("Consul doesn't know the launcher's token: quorum recovery");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {429, 500, 503})
+    void asksForTheRulesAgainAfterAFailedRequest(int status) {
+        features = EnumSet.of(ApiFeature.RECOVERY);
+        agent.next.put(AUTHORIZE, reply(status, "try again"));
+        agent.keys.put(AUTHORIZE, "[{\"Allow\": false}, {\"Allow\": false}]");
+        maxPolls = 20;
+
+        watch(AgentRole.SERVER);
+        Eventually.until("the polls", () -> pauses.size() == maxPolls);
+
+        log.assertHas("the launcher's token lacks rules");
+    }
+
+    /// A token may have its rules only for its own node.
+    @Test
+    void asksForNoRulesWhileTheNodesNameCannotBeRead() {
+        features = EnumSet.of(ApiFeature.RECOVERY);
+        agent.failing.add("/v1/agent/self");
+
+        watch(AgentRole.SERVER);
+        awaitPolls(5);
+
+        assertEquals(0, asked(AUTHORIZE));
+    }
+
     @Test
     void findsAUselessTokenAlthoughTheQuestionForItsRulesIsForbidden() {
         features = EnumSet.of(ApiFeature.RECOVERY);
@@ -102,8 +129,7 @@ final class AgentAccessPollTest extends WithWatch {
         "404, ''",
         "401, ACL support disabled",
         "403, Endpoint is blocked by agent configuration",
-        "403, Access is restricted",
-        "500, oops"
+        "403, Access is restricted"
     })
     void saysNothingOfRulesWhereNothingIsKnownOfThem(int status, String body) {
         features = EnumSet.of(ApiFeature.RECOVERY);

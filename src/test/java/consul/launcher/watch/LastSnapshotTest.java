@@ -65,6 +65,20 @@ final class LastSnapshotTest extends WithWatch {
     }
 
     @Test
+    void takesOneAtTheStopOfASingleServerThatFailsToSayWhetherItLeads() {
+        expectedServers = 1;
+        maxPolls = 2;
+        AgentWatch watch = watch(AgentRole.SERVER);
+        Eventually.until("the polls", () -> pauses.size() == maxPolls);
+        agent.keys.put(LIFECYCLE, "Terminated");
+        agent.failing.add("/v1/agent/self");
+
+        watch.beforeStopSignal();
+
+        log.assertHas(TAKING);
+    }
+
+    @Test
     void takesNoneWhileOtherVotersHaveTheData() {
         announceTheEndOfAServerThatMayLeave();
         watch(AgentRole.SERVER);

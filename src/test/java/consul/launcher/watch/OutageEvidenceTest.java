@@ -22,6 +22,7 @@ final class OutageEvidenceTest {
     private Path data;
 
     private List<String> listed = ALL;
+    private boolean ec2Fails;
     private Instant now = Instant.EPOCH;
 
     @Test
@@ -45,10 +46,11 @@ final class OutageEvidenceTest {
         OutageEvidence task = newTask();
         assertEquals(ALL, task.runningHosts());
 
-        listed = List.of();
+        ec2Fails = true;
         now = now.plusSeconds(30);
         assertEquals(ALL, task.runningHosts());
 
+        ec2Fails = false;
         listed = List.of("10.0.0.1");
         assertEquals(ALL, task.runningHosts());
         now = now.plusSeconds(30);
@@ -58,7 +60,9 @@ final class OutageEvidenceTest {
     private OutageEvidence newTask() {
         return new OutageEvidence(
                 new LauncherFiles(data),
-                () -> new ServerSearch(List.of(), listed, List.of()),
+                () -> ec2Fails
+                        ? new ServerSearch.Unanswered(List.of())
+                        : new ServerSearch.Found(List.of(), listed, List.of()),
                 () -> now,
                 new RecordedLog().log());
     }

@@ -1,5 +1,6 @@
 package consul.launcher.watch;
 
+import static consul.launcher.testkit.MockServers.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -160,6 +161,19 @@ final class PollLoopTest extends WithWatch {
         agent.keys.put("/v1/catalog/service/consul-snapshot", "[{\"Address\": \"10.0.0.2\"}]");
 
         Eventually.until("the removal", () -> asked(removal) > 0);
+    }
+
+    @Test
+    void keepsTheSnapshotServiceOfALeaderThatFailsToSayThatItLeads() {
+        agent.keys.put("/v1/agent/services", "{\"consul-snapshot\": {\"ID\": \"consul-snapshot\"}}");
+        agent.keys.put("/v1/catalog/service/consul-snapshot", "[{\"Address\": \"10.0.0.1\"}]");
+        agent.leader = agent.raftAddress();
+        agent.state = "Leader";
+        agent.next.put("/v1/agent/self", reply(503, "try again"));
+
+        new SnapshotServicePoll(agent.open(), () -> now).pollWithoutDuty(now);
+
+        assertEquals(0, asked("/v1/agent/service/deregister/consul-snapshot"));
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TerminationPollTest extends WithWatch {
 
@@ -90,6 +92,22 @@ final class TerminationPollTest extends WithWatch {
 
         pass(Duration.ofSeconds(15));
 
+        awaitNotice();
+    }
+
+    /// The server may be the leader, or its replacement may have no vote yet.
+    @ParameterizedTest
+    @CsvSource({"/v1/agent/self, 15", "/v1/operator/autopilot/health, 60"})
+    void waitsForItsTurnToLeaveWhileARequestFails(String path, int seconds) {
+        announceTheEndOfAServerThatMayLeave();
+        duties.add(Duty.TERMINATION_HOOK);
+        agent.failing.add(path);
+        watch(AgentRole.SERVER);
+
+        awaitPolls(2);
+        assertEquals(0, ends.get());
+
+        pass(Duration.ofSeconds(seconds));
         awaitNotice();
     }
 }

@@ -72,6 +72,7 @@ abstract class WithWatch {
     final RecordedOperators operators = new RecordedOperators();
     Set<ApiFeature> features = Set.of();
     List<String> arguments = List.of();
+    int expectedServers = 3;
 
     AgentControl control = new AgentControl() {
         @Override
@@ -155,13 +156,13 @@ abstract class WithWatch {
                 Map.of("AWS_METADATA_SERVICE_TIMEOUT", "30", "AWS_EC2_METADATA_SERVICE_ENDPOINT", agent.url()));
         LauncherFiles files = new LauncherFiles(directory);
         return new WatchedAgent(
-                DutyProfiles.of(role, duties, 3, agent.name, 0),
+                DutyProfiles.of(role, duties, expectedServers, agent.name, 0),
                 agent.own(new ExpectedNode(Optional.of(ownNodeId), directory)),
                 files,
                 new WatchedAgent.Controls(
                         new ConsulPause(supervisor, files, () -> now, log.log()),
                         operators,
-                        () -> new ServerSearch(List.of(), List.of(), List.of()),
+                        () -> new ServerSearch.Unanswered(List.of()),
                         Optional.empty()),
                 new WatchedAgent.Reporting(
                         features,

@@ -56,7 +56,7 @@ public record AclClient(ConsulClient agent) {
         return unknown(
                 variables,
                 token -> knowsAt(TOKEN_SELF + "?dc=" + encode(primary), token)
-                        .map(isKnown -> isKnown || isLocal(token)));
+                        .then(isKnown -> isKnown ? new ApiAnswer.Ok<>(true) : isLocal(token)));
     }
 
     private ApiAnswer<List<Variable<String>>> unknown(
@@ -89,10 +89,10 @@ public record AclClient(ConsulClient agent) {
         return answer.isTokenDenied() ? new ApiAnswer.Ok<>(false) : answer.map(_ -> true);
     }
 
-    private boolean isLocal(String token) {
+    private ApiAnswer<Boolean> isLocal(String token) {
         ApiAnswer<Entry> answer =
                 agent.transport().json(get(TOKEN_SELF).withToken(token), json -> Entry.of(json, "AccessorID"));
-        return answer instanceof ApiAnswer.Ok(Entry entry) && entry.isLocal();
+        return answer.isTokenDenied() ? new ApiAnswer.Ok<>(false) : answer.map(Entry::isLocal);
     }
 
     public ApiAnswer<List<Entry>> policies() {

@@ -20,20 +20,39 @@ public sealed interface ApiAnswer<T> {
 
     record Ok<T>(T value) implements ApiAnswer<T> {}
 
+    /// Any outcome without a value. It says nothing about what was asked for.
+    sealed interface Failed<T> extends ApiAnswer<T> {
+
+        /// The same failure, as the answer to another question.
+        @SuppressWarnings("unchecked") // a failure has no value
+        default <U> Failed<U> retyped() {
+            return (Failed<U>) this;
+        }
+
+        /// Whether the same request may succeed later, without any change of the settings.
+        default boolean isTemporary() {
+            return switch (this) {
+                case Unreachable<T> _ -> true;
+                case Refused(int status, String _) -> status == 429 || (status >= 500 && !isForbiddenOnSocket());
+                case Denied<T> _, Foreign<T> _ -> false;
+            };
+        }
+    }
+
     /// No answer, or not in time. That includes an agent whose own wait for a server has timed out.
     ///
     /// @param sent whether the agent may have acted on the request
-    record Unreachable<T>(String why, boolean sent) implements ApiAnswer<T> {}
+    record Unreachable<T>(String why, boolean sent) implements Failed<T> {}
 
     /// The agent that answers is not the agent that this launcher started, or its identity can't be checked. No request
     /// that changes anything was sent to it.
-    record Foreign<T>(String why) implements ApiAnswer<T> {}
+    record Foreign<T>(String why) implements Failed<T> {}
 
     /// The token is missing or lacks a rule, or the agent's `http_config` forbids the request.
     ///
     /// @param rule the ACL rule that the call needs, such as `operator = "read"`
     /// @param restriction empty if the token is the cause
-    record Denied<T>(String rule, Optional<HttpRestriction> restriction) implements ApiAnswer<T> {
+    record Denied<T>(String rule, Optional<HttpRestriction> restriction) implements Failed<T> {
         public Denied(String rule) {
             this(rule, Optional.empty());
         }
@@ -43,16 +62,18 @@ public sealed interface ApiAnswer<T> {
     ///
     /// @param status the HTTP status
     /// @param text the beginning of the response's body
-    record Refused<T>(int status, String text) implements ApiAnswer<T> {}
+    record Refused<T>(int status, String text) implements Failed<T> {}
 
     default Optional<T> toOptional() {
         return this instanceof Ok(T value) ? Optional.of(value) : Optional.empty();
     }
 
-    /// Continues with the value if this is `Ok`. Any other outcome is returned unchanged.
-    @SuppressWarnings("unchecked") // every other outcome is without a value
+    /// Continues with the value if this is `Ok`. A failure is returned unchanged.
     default <U> ApiAnswer<U> then(Function<T, ApiAnswer<U>> next) {
-        return this instanceof Ok(T value) ? next.apply(value) : (ApiAnswer<U>) this;
+        return switch (this) {
+            case Ok(T value) -> next.apply(value);
+            case Failed<T> failure -> failure.retyped();
+        };
     }
 
     /// Converts the value, if there is one.
@@ -77,6 +98,10 @@ public sealed interface ApiAnswer<T> {
 
     default boolean forbidsWrites() {
         return restriction().equals(Optional.of(HttpRestriction.WRITES));
+    }
+
+    default boolean isForbiddenOnSocket() {
+        return errorText().filter(text -> text.contains(FORBIDDEN_ON_SOCKET)).isPresent();
     }
 
     /// Whether another token might be allowed.

@@ -8,6 +8,7 @@ import static consul.launcher.agent.api.ApiRequest.put;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import consul.launcher.agent.api.ApiAnswer.Denied;
+import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.ApiAnswer.Foreign;
 import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.json.Json;
@@ -153,19 +154,25 @@ public final class ConsulClient {
 
     /// An index that the leader's raft log has reached, from the latest change of a check or of a network coordinate.
     /// Needs no token, since Consul also gives the index of a list that ACLs have emptied.
-    /// A request that fails proves no index, and so counts as 0.
-    public long reachedIndex() {
-        return Math.max(indexOf("/v1/health/state/critical?leader"), indexOf("/v1/coordinate/nodes?leader"));
+    public ApiAnswer<Long> reachedIndex() {
+        ApiAnswer<Long> ofChecks = indexOf("/v1/health/state/critical?leader");
+        ApiAnswer<Long> ofCoordinates = indexOf("/v1/coordinate/nodes?leader");
+        // Either is a lower bound by itself.
+        return switch (ofCoordinates) {
+            case Ok(Long index) when ofChecks instanceof Failed -> new Ok<>(index);
+            case Ok(Long index) -> ofChecks.map(other -> Math.max(index, other));
+            case Failed<?> _ -> ofChecks;
+        };
     }
 
-    private long indexOf(String path) {
-        return transport
-                .headers(get(path))
-                .toOptional()
-                .map(headers -> headers.get("X-Consul-Index"))
-                .filter(index -> index.matches("[0-9]{1,18}"))
-                .map(Long::parseLong)
-                .orElse(0L);
+    private ApiAnswer<Long> indexOf(String path) {
+        return transport.send(get(path), response -> {
+            String index = String.valueOf(response.header("X-Consul-Index"));
+            if (!index.matches("[0-9]{1,18}")) {
+                throw new JsonException("it has no X-Consul-Index");
+            }
+            return Long.parseLong(index);
+        });
     }
 
     /// Checks whether the agent serves HTTP, by requesting a page that needs neither a token nor a server.
@@ -244,11 +251,11 @@ public final class ConsulClient {
     /// Which of these rules the token lacks; none if ACLs are off. A token that Consul doesn't know is `Denied`. Uses
     /// the endpoint of Consul's UI, which checks rules without side effects and doesn't log the missing ones.
     ///
-    /// @param node the agent's node name; empty if it isn't known
-    public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, String node) {
+    /// @param node the agent's node name; without it, the rules must hold for all nodes
+    public ApiAnswer<Set<AclRule>> lacking(Set<AclRule> rules, Optional<String> node) {
         List<AclRule> asked = rules.stream().filter(this::needsPolicy).toList();
         ApiAnswer<Set<AclRule>> answer =
-                transport.text(AclRule.request(asked, node), text -> AclRule.denied(asked, text));
+                transport.text(AclRule.request(asked, node.orElse("")), text -> AclRule.denied(asked, text));
         // If `http_config` forbids the question, a read still shows a token that is useless.
         if (answer.restriction().isPresent() && asked.contains(AclRule.AGENT_READ) && self().isTokenDenied()) {
             return new Ok<>(Set.of(AclRule.AGENT_READ));
@@ -272,7 +279,7 @@ public final class ConsulClient {
         if (filtered.toOptional().orElse(false)) {
             return filtered;
         }
-        return lacking(Set.of(AclRule.NODE_READ), "").map(rules -> !rules.isEmpty());
+        return lacking(Set.of(AclRule.NODE_READ), Optional.empty()).map(rules -> !rules.isEmpty());
     }
 
     /// The gossip pool of the datacenter. Consul doesn't deny this request, but leaves out the members that the token

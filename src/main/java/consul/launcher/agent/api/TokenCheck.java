@@ -1,5 +1,7 @@
 package consul.launcher.agent.api;
 
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Problem;
@@ -34,13 +36,19 @@ public final class TokenCheck {
     ///
     /// @param variables those to check; a secondary datacenter checks all tokens
     public ApiAnswer<List<Problem>> problems(List<Variable<String>> variables) {
-        if (!(remotePrimary instanceof ApiAnswer.Ok)) {
+        if (remotePrimary instanceof Failed) {
             remotePrimary = new DatacenterClient(agent).remotePrimary();
         }
-        Optional<String> primary = remotePrimary.toOptional().orElse(Optional.empty());
-        if (primary.isPresent()) {
-            return problemsOfSecondary(primary.get());
-        }
+        return switch (remotePrimary) {
+            case Ok(Optional<String> primary) ->
+                primary.map(this::problemsOfSecondary).orElseGet(() -> problemsInCluster(variables));
+            // An unknown token may be the cause of the denial, and that must be found.
+            case ApiAnswer.Denied<?> _ -> problemsInCluster(variables);
+            case Failed<?> failure -> failure.retyped();
+        };
+    }
+
+    private ApiAnswer<List<Problem>> problemsInCluster(List<Variable<String>> variables) {
         return acl.unknown(variables)
                 .map(unknown ->
                         unknown.stream().map(TokenCheck::unknownToCluster).toList());

@@ -2,6 +2,8 @@ package consul.launcher.agent.servers;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
@@ -92,32 +94,48 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     @Override
     public Map<String, String> datacenters(Collection<String> addresses, Duration within) {
-        Map<String, ApiAnswer<String>> answers =
-                inParallel(addresses, address -> new DatacenterClient(opener.apply(address)).name(), within);
-        Map<String, String> names = new HashMap<>();
-        answers.forEach((address, answer) -> answer.toOptional().ifPresent(name -> names.put(address, name)));
-        return names;
+        return ofThoseThatAnswer(
+                inParallel(addresses, address -> new DatacenterClient(opener.apply(address)).name(), within));
     }
 
     /// What an agent tells of its cluster without a token, and so also by plain HTTP.
     ///
     /// @param peers raft addresses, as the `leader` is
-    /// @param reachedIndex the leader's log is at least that long
+    /// @param reachedIndex the leader's log is at least that long; 0 if that couldn't be read
     public record ClusterView(String datacenter, List<String> peers, Optional<String> leader, long reachedIndex) {}
 
-    /// The views of those agents that answer.
-    public List<ClusterView> views(Collection<String> addresses, Duration within) {
-        return inParallel(addresses, address -> viewOf(opener.apply(address)), within).values().stream()
-                .flatMap(answer -> answer.toOptional().stream())
-                .toList();
+    /// The views of those agents that answer, by address.
+    public Map<String, ClusterView> views(Collection<String> addresses, Duration within) {
+        return ofThoseThatAnswer(inParallel(addresses, address -> viewOf(opener.apply(address)), within));
     }
 
     private static ApiAnswer<ClusterView> viewOf(ConsulClient agent) {
-        return agent.peers().then(peers -> {
-            Optional<String> leader = agent.leader().toOptional().filter(address -> !address.isEmpty());
-            long index = leader.isPresent() ? agent.reachedIndex() : 0;
-            return new DatacenterClient(agent).name().map(name -> new ClusterView(name, peers, leader, index));
+        return agent.peers().then(peers -> agent.leader().then(leader -> viewOf(agent, peers, leader)));
+    }
+
+    private static ApiAnswer<ClusterView> viewOf(ConsulClient agent, List<String> peers, String namedLeader) {
+        Optional<String> leader = Optional.of(namedLeader).filter(address -> !address.isEmpty());
+        long index = leader.isPresent() ? provenIndex(agent) : 0;
+        return new DatacenterClient(agent).name().map(name -> new ClusterView(name, peers, leader, index));
+    }
+
+    private static long provenIndex(ConsulClient agent) {
+        return switch (agent.reachedIndex()) {
+            case Ok(Long index) -> index;
+            case Failed<?> _ -> 0;
+        };
+    }
+
+    /// Leaves out the agents whose request has failed.
+    public static <T> Map<String, T> ofThoseThatAnswer(Map<String, ApiAnswer<T>> answers) {
+        Map<String, T> values = new HashMap<>();
+        answers.forEach((address, answer) -> {
+            switch (answer) {
+                case Ok(T value) -> values.put(address, value);
+                case Failed<T> _ -> {}
+            }
         });
+        return values;
     }
 
     @Override

@@ -1,11 +1,14 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.CriticalChecks;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.UnresolvableServices;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ApiAddress;
@@ -102,7 +105,7 @@ record AgentExam(
             return;
         }
         report.ok("agent", "answers at " + agent.address());
-        var servers = new ServersExam(agent.servers().toOptional().orElse(List.of()), report);
+        var servers = new ServersExam(listServers(agent), report);
         if (servers.checkCertificates(Instant.now())) {
             report.skipped("leader", "not checked until the certificates are valid");
             return;
@@ -145,6 +148,19 @@ record AgentExam(
         boolean mayBeHidden = report.isUnchecked(CatalogExam.TOPIC);
         new ChecksExam(report).run(CriticalChecks.ask(agent), mayBeHidden);
         new DnsExam(report).run(unresolvable.join(), mayBeHidden);
+    }
+
+    /// None if they can't be listed, which leaves the checks of the servers out.
+    private List<Member> listServers(ConsulClient agent) {
+        return switch (agent.servers()) {
+            case Ok(List<Member> servers) -> servers;
+            // That is usual for a client's token, and the check of the token names a rule that is needed.
+            case ApiAnswer.Denied<?> _ -> List.of();
+            case Failed<?> failure -> {
+                report.unchecked("servers", "they can't be listed: " + failure.describe());
+                yield List.of();
+            }
+        };
     }
 
     private Problem whyClosed(AgentDiagnosis diagnosis) {

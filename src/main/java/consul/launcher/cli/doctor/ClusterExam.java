@@ -3,6 +3,8 @@ package consul.launcher.cli.doctor;
 import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.SnapshotService;
@@ -50,8 +52,11 @@ record ClusterExam(
     }
 
     private void checkMembers() {
-        if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)) {
-            RenamedServers.problems(members).forEach(problem -> report.problem("members", problem));
+        switch (agent.members()) {
+            case Ok(List<Member> members) ->
+                RenamedServers.problems(members).forEach(problem -> report.problem("members", problem));
+            case ApiAnswer.Denied<?> _ -> {}
+            case Failed<?> failure -> report.unchecked("members", "they can't be listed: " + failure.describe());
         }
     }
 
@@ -67,26 +72,42 @@ record ClusterExam(
     }
 
     private void checkToken(Set<ApiFeature> features) {
-        String node = agent.self() instanceof ApiAnswer.Ok(AgentSelf self) ? self.nodeName() : "";
-        ApiAnswer<Set<AclRule>> answer = agent.lacking(ApiFeature.rules(features), node);
+        ApiAnswer<Set<AclRule>> answer = nodeName().then(node -> agent.lacking(ApiFeature.rules(features), node));
         Optional<Problem> forbidden = ApiFeature.withForbiddenWrites(features).filter(_ -> answer.forbidsWrites());
-        if (answer instanceof ApiAnswer.Ok(Set<AclRule> lacking)) {
-            features.forEach(feature -> protections.add(feature.observe(lacking)));
-            if (lacking.isEmpty()) {
-                report.ok("token", "has the ACL rules that the launcher needs, or there are no ACLs");
-            } else {
-                report.problem("token", ApiFeature.withoutRules(features, lacking), ApiFeature.REMEDY);
+        switch (answer) {
+            case Ok(Set<AclRule> lacking) -> reportRules(features, lacking);
+            case Failed<?> _
+            when forbidden.isPresent() -> {
+                features.forEach(feature -> protections.add(feature.observeForbiddenWrites()));
+                report.problem("http_config", forbidden.get());
             }
-        } else if (forbidden.isPresent()) {
-            features.forEach(feature -> protections.add(feature.observeForbiddenWrites()));
-            report.problem("http_config", forbidden.get());
-        } else if (answer.isTokenDenied()) {
-            features.forEach(feature -> protections.add(feature.observeUnknownToken()));
-            report.problem("token", ApiFeature.withUnknownToken(features), ApiFeature.REMEDY);
+            case Failed<?> failure
+            when failure.isTokenDenied() -> {
+                features.forEach(feature -> protections.add(feature.observeUnknownToken()));
+                report.problem("token", ApiFeature.withUnknownToken(features), ApiFeature.REMEDY);
+            }
+            case Failed<?> failure -> {
+                report.skipped("token", "its ACL rules can't be checked: " + failure.describe());
+                // The word "token" would put the state "ok" into the verdict.
+                report.nameAsUnchecked("ACL rules");
+            }
+        }
+    }
+
+    /// A token may have its rules only for this node. Empty if the token may not read the name.
+    private ApiAnswer<Optional<String>> nodeName() {
+        return switch (agent.self()) {
+            case Ok(AgentSelf self) -> new Ok<>(Optional.of(self.nodeName()));
+            case Failed<?> failure -> failure.isTemporary() ? failure.retyped() : new Ok<>(Optional.empty());
+        };
+    }
+
+    private void reportRules(Set<ApiFeature> features, Set<AclRule> lacking) {
+        features.forEach(feature -> protections.add(feature.observe(lacking)));
+        if (lacking.isEmpty()) {
+            report.ok("token", "has the ACL rules that the launcher needs, or there are no ACLs");
         } else {
-            report.skipped("token", "its ACL rules can't be checked: " + answer.describe());
-            // The word "token" would put the state "ok" into the verdict.
-            report.nameAsUnchecked("ACL rules");
+            report.problem("token", ApiFeature.withoutRules(features, lacking), ApiFeature.REMEDY);
         }
     }
 
@@ -96,9 +117,14 @@ record ClusterExam(
     }
 
     private void checkLastRound() {
-        ApiAnswer<Optional<String>> failure = new SnapshotService(agent, InstantSource.system()).failure();
-        if (failure instanceof ApiAnswer.Ok(Optional<String> cause)) {
-            cause.map(Prerequisite.SNAPSHOT_ROUND::fails).ifPresent(protections::add);
+        switch (new SnapshotService(agent, InstantSource.system()).failure()) {
+            case Ok(Optional<String> cause) ->
+                cause.map(Prerequisite.SNAPSHOT_ROUND::fails).ifPresent(protections::add);
+            case Failed<?> failure
+            when failure.isTemporary() ->
+                report.unchecked("snapshots", "the leader's last round can't be read: " + failure.describe());
+            // The age of the newest snapshot has to do.
+            case Failed<?> _ -> {}
         }
     }
 }

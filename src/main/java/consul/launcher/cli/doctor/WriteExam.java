@@ -1,6 +1,8 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
@@ -36,13 +38,24 @@ final class WriteExam {
     /// Sends the write ahead of [#run], for the [DiskExam]: an idle Consul doesn't wait for its stalled disk.
     void begin() {
         var deadline = new Deadline(HEAD_START);
-        String leader = deadline.ask(agent::leader).join().toOptional().orElse("");
-        early = probe.ask(leader, deadline);
+        early = switch (deadline.ask(agent::leader).join()) {
+            case Ok(String leader) -> probe.ask(leader, deadline);
+            case Failed<?> _ -> new WriteResult.Late();
+        };
     }
 
     WriteResult run(AgentRole role) {
-        String leader = agent.leader().toOptional().orElse("");
-        WriteResult result = early.works() ? early : probe.ask(leader);
+        return switch (agent.leader()) {
+            case Ok(String leader) -> report(early.works() ? early : probe.ask(leader), leader, role);
+            case Failed<?> failure -> {
+                var unchecked = new WriteResult.NotChecked(failure.describe());
+                report.unchecked(TOPIC, unchecked.describe());
+                yield unchecked;
+            }
+        };
+    }
+
+    private WriteResult report(WriteResult result, String leader, AgentRole role) {
         switch (role == AgentRole.CLIENT ? result.onClient() : result) {
             case WriteResult.Committed _ -> report.ok(TOPIC, "a write goes through raft");
             case WriteResult.NotChecked write -> report.unchecked(TOPIC, write.describe());

@@ -14,6 +14,7 @@ import consul.launcher.operator.store.StoredSnapshot;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Carries out `snapshot restore`.
 record ManualRestore(LauncherContext context, SnapshotAccess access) {
@@ -37,6 +38,8 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
     void run(String name, Confirmation confirmation, Content content) throws SnapshotException {
         ConsulClient agent = access.agent();
         String datacenter = ConsulAnswers.value(agent.self(), "who it is").datacenter();
+        // Before the restore, which may replace the token.
+        Optional<String> advice = new ConfigReplication(agent).advice();
         // A snapshot of another datacenter is restored only if the user names it.
         StoredSnapshot snapshot = access.find(name, datacenter::equals);
         try (SnapshotAccess.LocalCopy copy = access.newLocalCopy();
@@ -85,7 +88,7 @@ record ManualRestore(LauncherContext context, SnapshotAccess access) {
             context.print(prepared.changes());
         }
         context.print("restored " + snapshot.name());
-        new ConfigReplication(agent, context.log()).adviseRestart();
+        advice.ifPresent(context.log()::warn);
     }
 
     /// Says whose snapshot this is, unless it is this cluster's, and returns whether it is. A failure stops no restore.

@@ -1,6 +1,8 @@
 package consul.launcher.cli.status;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.SnapshotService;
@@ -76,13 +78,13 @@ final class ProtectionSurvey {
         }
     }
 
-    /// Empty also if the catalog can't be read.
     private ApiAnswer<Optional<Observation>> failedRound() {
-        Optional<String> cause = new SnapshotService(agent, InstantSource.system())
-                .failure()
-                .toOptional()
-                .flatMap(it -> it);
-        return new ApiAnswer.Ok<>(cause.map(Prerequisite.SNAPSHOT_ROUND::fails));
+        return switch (new SnapshotService(agent, InstantSource.system()).failure()) {
+            case Ok(Optional<String> cause) -> new Ok<>(cause.map(Prerequisite.SNAPSHOT_ROUND::fails));
+            case Failed<?> failure when failure.isTemporary() -> failure.retyped();
+            // The age of the newest snapshot has to do.
+            case Failed<?> _ -> new Ok<>(Optional.empty());
+        };
     }
 
     private ApiAnswer<Optional<Observation>> tokens() {

@@ -29,7 +29,7 @@ public record AwsFailure(Kind kind, String detail, String message) implements De
     }
 
     /// Whether the same request can succeed soon.
-    boolean isTransient() {
+    public boolean isTransient() {
         return kind == Kind.THROTTLED || kind == Kind.UNREACHABLE;
     }
 

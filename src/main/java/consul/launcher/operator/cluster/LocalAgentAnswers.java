@@ -1,6 +1,8 @@
 package consul.launcher.operator.cluster;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import java.util.ArrayList;
@@ -11,15 +13,20 @@ public record LocalAgentAnswers(ApiAnswer<AgentReport> self, ApiAnswer<List<Memb
 
     private static final String NAME = "this server's agent";
 
-    /// Empty if the agent didn't list its members.
+    /// The gossip pool. Without it there is nobody to ask, and the recovery counts this agent as not answering.
+    public List<Member> pool() {
+        return switch (members) {
+            case Ok(List<Member> all) -> all;
+            case Failed<?> _ -> List.of();
+        };
+    }
+
     public List<Member> servers() {
-        List<Member> all = members.toOptional().orElse(List.of());
-        return all.stream().filter(Member::isServer).toList();
+        return pool().stream().filter(Member::isServer).toList();
     }
 
     List<Member> clients() {
-        List<Member> all = members.toOptional().orElse(List.of());
-        return all.stream().filter(member -> !member.isServer()).toList();
+        return pool().stream().filter(member -> !member.isServer()).toList();
     }
 
     public List<Refusal> refusals() {

@@ -1,6 +1,8 @@
 package consul.launcher.operator.join;
 
 import consul.launcher.common.protocol.Next;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.task.Step;
@@ -15,7 +17,14 @@ public record FindServersTask(ClusterObserver observer) implements Task {
 
     @Override
     public Next run(Step step) {
-        List<Ec2Instance> up = observer.findTaggedInstances().instancesOrNone().stream()
+        return switch (observer.findTaggedInstances()) {
+            case Instances tagged -> reply(tagged, step);
+            case AwsFailure _ -> new Next.Retry();
+        };
+    }
+
+    private static Next reply(Instances tagged, Step step) {
+        List<Ec2Instance> up = tagged.all().stream()
                 .filter(TagSearch::isUp)
                 .filter(instance -> instance.primaryAddress().isPresent())
                 .limit(MAX_INSTANCES)

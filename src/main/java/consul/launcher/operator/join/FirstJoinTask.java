@@ -2,7 +2,9 @@ package consul.launcher.operator.join;
 
 import consul.launcher.common.protocol.Next;
 import consul.launcher.common.time.Durations;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.task.Step;
 import consul.launcher.operator.task.Task;
 import java.time.Duration;
@@ -25,7 +27,7 @@ public final class FirstJoinTask implements Task {
     private final ServerJoiner joiner;
     private final DoubleSupplier chance;
 
-    private DescribeInstancesResult lastFound = new DescribeInstancesResult.Instances(List.of());
+    private Instances lastFound = new Instances(List.of());
     private Instant nextSearch = Instant.MIN;
     private int searches;
 
@@ -44,7 +46,10 @@ public final class FirstJoinTask implements Task {
     private DescribeInstancesResult instances() {
         Instant now = joiner.observer().clock().instant();
         if (!now.isBefore(nextSearch)) {
-            lastFound = joiner.observer().findTaggedInstances();
+            lastFound = switch (joiner.observer().findTaggedInstances()) {
+                case Instances found -> found;
+                case AwsFailure _ -> lastFound;
+            };
             Duration pause = Durations.backoff(FIRST_SEARCH_PAUSE, LONGEST_SEARCH_PAUSE, searches);
             searches++;
             nextSearch = now.plus(Durations.withJitter(pause, chance.getAsDouble()));

@@ -8,7 +8,8 @@ import consul.launcher.common.protocol.Next;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.common.time.Durations;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.AwsFailure;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.blockers.BlockingInstances;
 import consul.launcher.operator.blockers.RecoveryBlockers;
 import consul.launcher.operator.blockers.RecoveryBlockersLog;
@@ -45,6 +46,9 @@ record RecoveryPreparation(
     /// The agents of new instances have started by then.
     static final Duration BOOT_TIME = Duration.ofMinutes(5);
 
+    /// How long after a change of the servers a failed search is repeated. A server may have no route to EC2 at all.
+    private static final Duration PATIENCE_WITH_EC2 = Duration.ofMinutes(15);
+
     /// @param call for the last change of the servers
     Next run(Call call) throws IOException {
         Next next = learn(call.earlierCalls(), call.need().since());
@@ -78,16 +82,24 @@ record RecoveryPreparation(
             return new Next.After(Durations.backoff(Duration.ofMillis(500), LONGEST_SURVEY_PAUSE, earlierRuns));
         }
         if (gaps.equals(RecoveryBlockers.NONE)) {
-            return hasTag ? checkInstancesWithoutAgent(own, survey, changedAt) : new Next.Done();
+            return hasTag ? checkTaggedInstances(own, survey, changedAt) : new Next.Done();
         }
         // Gossip may not show when a server is restarted with a launcher, or a firewall is opened.
         return new Next.After(Durations.backoff(FIRST_SURVEY_PAUSE, LONGEST_SURVEY_PAUSE, earlierRuns));
     }
 
-    private Next checkInstancesWithoutAgent(LocalAgentAnswers own, ServerSurvey survey, Instant changedAt) {
-        List<Member> members = own.members().toOptional().orElseThrow();
-        DescribeInstancesResult tagged = context.observer().ec2().tagged(ServerSurvey.LIMIT);
-        Optional<Problem> problem = survey.instancesWithoutAgent(context.agents(), tagged, members);
+    private Next checkTaggedInstances(LocalAgentAnswers own, ServerSurvey survey, Instant changedAt) {
+        return switch (context.observer().ec2().tagged(ServerSurvey.LIMIT)) {
+            case Instances tagged ->
+                report(survey.instancesWithoutAgent(context.agents(), tagged, own.pool()), changedAt);
+            case AwsFailure failure -> {
+                boolean mayPass = failure.isTransient() && context.now().isBefore(changedAt.plus(PATIENCE_WITH_EC2));
+                yield mayPass ? new Next.After(LONGEST_SURVEY_PAUSE) : new Next.Done();
+            }
+        };
+    }
+
+    private Next report(Optional<Problem> problem, Instant changedAt) {
         Duration bootTimeLeft = Duration.between(context.now(), changedAt.plus(BOOT_TIME));
         if (problem.isPresent() && bootTimeLeft.isPositive()) {
             return new Next.After(bootTimeLeft);

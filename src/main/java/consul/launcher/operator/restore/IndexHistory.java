@@ -1,6 +1,8 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.AgentSelf;
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RaftStats;
@@ -9,6 +11,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.RestoreIndex.Reached;
 import consul.launcher.operator.restore.RestoreIndex.Target;
+import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.SnapshotStore;
 import consul.launcher.operator.store.StoredSnapshot;
@@ -132,10 +135,11 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
         return restore.index() + " " + restore.at() + "\n";
     }
 
-    private Optional<Reached> lastRestore() {
+    private Optional<Reached> lastRestore() throws SnapshotException {
+        Optional<String> text = store.readText(TEXT);
         try {
-            return store.readText(TEXT).map(IndexHistory::parse);
-        } catch (SnapshotException | IllegalArgumentException | DateTimeException e) {
+            return text.map(IndexHistory::parse);
+        } catch (IllegalArgumentException | DateTimeException e) {
             log.warn("the file '" + TEXT + "' in the snapshots' store is ignored, so the raft index may end up below"
                     + " that of the last restore: " + e.getMessage());
             return Optional.empty();
@@ -150,11 +154,17 @@ public record IndexHistory(SnapshotStore store, InstantSource clock, Log log) {
         return new Reached(Long.parseLong(parts.group(1)), Instant.parse(parts.group(2)));
     }
 
-    /// A client has no raft log, so it asks autopilot.
-    private static long currentIndex(ConsulClient agent) {
-        Optional<RaftStats> own = agent.self().toOptional().flatMap(AgentSelf::raft);
-        return own.map(RaftStats::lastIndex)
-                .or(() -> agent.autopilotHealth().toOptional().map(AutopilotServer::leadersIndex))
-                .orElse(0L);
+    /// A client has no raft log, so it asks the leader.
+    private static long currentIndex(ConsulClient agent) throws SnapshotException {
+        Optional<RaftStats> own = ConsulAnswers.value(agent.self(), "who it is").raft();
+        return own.isPresent() ? own.get().lastIndex() : ConsulAnswers.value(leadersIndex(agent), "for its raft index");
+    }
+
+    /// Autopilot needs `operator = "read"`, and knows no index in the first seconds after an election.
+    private static ApiAnswer<Long> leadersIndex(ConsulClient agent) {
+        return switch (agent.autopilotHealth().map(AutopilotServer::leadersIndex)) {
+            case Ok(Long index) when index > 0 -> new Ok<>(index);
+            case Ok<Long> _, Failed<Long> _ -> agent.reachedIndex();
+        };
     }
 }

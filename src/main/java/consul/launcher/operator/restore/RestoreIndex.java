@@ -21,7 +21,7 @@ final class RestoreIndex {
 
     /// The cluster into which a snapshot is restored.
     ///
-    /// @param index 0 if it isn't known
+    /// @param index the last one of its raft log
     /// @param ownsStore whether it is the cluster that took the snapshots
     record Target(long index, boolean ownsStore) {}
 

@@ -1,6 +1,8 @@
 package consul.launcher.start.context;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.RunningConfig;
@@ -66,13 +68,16 @@ record ServersHttps(Settings settings, List<List<String>> agents) {
         }
     }
 
-    /// If the agent runs but doesn't tell, or is a client with TLS, the usual port is tried.
+    /// If the agent fails to tell, or is a client with TLS, the usual port is tried.
     private static Optional<Integer> portBy(ApiAnswer<RunningConfig> answer) {
-        if (!(answer instanceof ApiAnswer.Ok(RunningConfig agent))) {
-            return Optional.of(ConsulApiSettings.HTTPS_PORT).filter(_ -> answer.isLate() || answer.isTokenDenied());
-        }
-        boolean isClientWithTls = !agent.self().server() && agent.tls() != RunningConfig.RpcTls.OFF;
-        return agent.port("https")
-                .or(() -> Optional.of(ConsulApiSettings.HTTPS_PORT).filter(_ -> isClientWithTls));
+        Optional<Integer> usual = Optional.of(ConsulApiSettings.HTTPS_PORT);
+        return switch (answer) {
+            case Ok(RunningConfig agent) -> agent.port("https").or(() -> usual.filter(_ -> isClientWithTls(agent)));
+            case Failed<?> _ -> usual;
+        };
+    }
+
+    private static boolean isClientWithTls(RunningConfig agent) {
+        return !agent.self().server() && agent.tls() != RunningConfig.RpcTls.OFF;
     }
 }

@@ -93,7 +93,11 @@ public record CloudAutoJoin(
         }
         ServerSearch search = askOperator(discovery, log);
         search.problems().forEach(warnings);
-        return search.addresses();
+        return switch (search) {
+            case ServerSearch.Found found -> found.addresses();
+            // Consul's own search and the operator's go on.
+            case ServerSearch.Unanswered _ -> List.of();
+        };
     }
 
     public ServerSearch askOperator(Discovery discovery, Log log) {

@@ -9,6 +9,7 @@ import consul.launcher.common.protocol.Message;
 import consul.launcher.common.protocol.Message.Call;
 import consul.launcher.common.protocol.Message.Reply;
 import consul.launcher.common.protocol.Need;
+import consul.launcher.common.protocol.Next;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,14 +17,20 @@ import java.util.List;
 import java.util.Optional;
 
 /// The servers' addresses, which a short-lived operator process gets from EC2. Also works before Consul starts.
-///
-/// @param addresses one of each instance, at which it is asked and joined
-/// @param allAddresses every address of those instances, to compare with one that a server advertises
-/// @param problems for the caller to log; no later operator repeats them
-public record ServerSearch(List<String> addresses, List<String> allAddresses, List<String> problems) {
+public sealed interface ServerSearch {
+
+    /// @param addresses one of each instance, at which it is asked and joined
+    /// @param allAddresses every address of those instances, to compare with one that a server advertises
+    record Found(List<String> addresses, List<String> allAddresses, List<String> problems) implements ServerSearch {}
+
+    /// EC2 couldn't be asked, so any number of servers may run.
+    record Unanswered(List<String> problems) implements ServerSearch {}
+
+    /// For the caller to log; no later operator repeats them.
+    List<String> problems();
 
     /// Blocks until the operator has answered or failed.
-    public static ServerSearch run(OperatorCommand command, Log log) {
+    static ServerSearch run(OperatorCommand command, Log log) {
         try {
             OperatorProcess operator = OperatorProcess.start(command, OperatorLimits.DEFAULT.silence(), log);
             try {
@@ -33,8 +40,7 @@ public record ServerSearch(List<String> addresses, List<String> allAddresses, Li
                 operator.awaitEnd();
             }
         } catch (IOException | JsonException e) {
-            return new ServerSearch(
-                    List.of(), List.of(), List.of("the operator can't search for servers: " + e.getMessage()));
+            return new Unanswered(List.of("the operator can't search for servers: " + e.getMessage()));
         }
     }
 
@@ -50,12 +56,19 @@ public record ServerSearch(List<String> addresses, List<String> allAddresses, Li
                 problems.add(found.line());
             }
             if (next.get() instanceof Reply reply) {
-                return new ServerSearch(
-                        Json.list(reply.notes(), "addresses", Json::text),
-                        Json.list(reply.notes(), "allAddresses", Json::text),
-                        problems);
+                return resultOf(reply, problems);
             }
         }
         throw new IOException("it " + operator.awaitEnd());
+    }
+
+    private static ServerSearch resultOf(Reply reply, List<String> problems) throws JsonException {
+        if (!(reply.next() instanceof Next.Done)) {
+            return new Unanswered(problems);
+        }
+        return new Found(
+                Json.list(reply.notes(), "addresses", Json::text),
+                Json.list(reply.notes(), "allAddresses", Json::text),
+                problems);
     }
 }

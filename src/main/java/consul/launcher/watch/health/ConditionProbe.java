@@ -2,6 +2,8 @@ package consul.launcher.watch.health;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
@@ -101,12 +103,11 @@ public record ConditionProbe(
 
     /// Asks the leader, because a server that autopilot has removed is still listed in its own raft configuration.
     private AgentCondition vote() {
-        ApiAnswer<Optional<String>> problem = problemOfVote(agent);
-        if (problem instanceof ApiAnswer.Denied) {
-            return knowsThatItHasNoVote() ? AgentCondition.NOT_VOTING : AgentCondition.VOTE_UNKNOWN;
-        }
-        boolean votes = problem instanceof ApiAnswer.Ok(Optional<String> found) && found.isEmpty();
-        return votes ? AgentCondition.WORKING : AgentCondition.NOT_VOTING;
+        return switch (problemOfVote(agent)) {
+            case Ok(Optional<String> problem) -> problem.isEmpty() ? AgentCondition.WORKING : AgentCondition.NOT_VOTING;
+            case ApiAnswer.Denied<?> _ -> voteByOwnConfiguration();
+            case Failed<?> _ -> AgentCondition.NOT_VOTING;
+        };
     }
 
     /// Why a server is not a healthy voter; empty if it is one. Needs the ACL rules `agent = "read"` and
@@ -116,8 +117,12 @@ public record ConditionProbe(
                 .then(self -> agent.autopilotHealth().map(servers -> Readiness.problemOfVote(self, servers)));
     }
 
-    private boolean knowsThatItHasNoVote() {
-        return agent.self() instanceof ApiAnswer.Ok(AgentSelf self) && !self.isVoter();
+    private AgentCondition voteByOwnConfiguration() {
+        return switch (agent.self()) {
+            case Ok(AgentSelf self) -> self.isVoter() ? AgentCondition.VOTE_UNKNOWN : AgentCondition.NOT_VOTING;
+            case ApiAnswer.Denied<?> _ -> AgentCondition.VOTE_UNKNOWN;
+            case Failed<?> _ -> AgentCondition.NOT_VOTING;
+        };
     }
 
     private AgentCondition ofClosedAgent() {

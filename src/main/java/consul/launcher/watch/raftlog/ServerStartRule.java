@@ -1,5 +1,6 @@
 package consul.launcher.watch.raftlog;
 
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.CaughtUpMark;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
@@ -64,6 +65,11 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
         return others.stream().findFirst().map(this::refusalOfSameCluster);
     }
 
+    /// Whether the last start was refused because of a server's report.
+    public boolean hasRefused() throws IOException {
+        return !remembered().isEmpty();
+    }
+
     /// The problems with another cluster that earlier runs have recorded, and that still apply. Makes no request.
     public List<String> recordedProblems() throws IOException {
         if (!new StoredNode(files.data(), Optional.empty()).hasRaftData()) {
@@ -99,6 +105,10 @@ public record ServerStartRule(LauncherFiles files, InstantSource clock) {
     }
 
     private void remember(List<AgentReport> others) {
+        new UnaskedServers(files)
+                .remember(others.stream()
+                        .map(other -> Member.host(other.address()))
+                        .toList());
         String raftIds = others.stream().map(other -> other.raftId() + "\n").collect(Collectors.joining());
         try {
             if (raftIds.isEmpty()) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// token, and so perhaps HTTPS. Without either, an agent only gives a [ClusterView].
 public record UnaskedServers(LauncherFiles files) {
 
-    /// The hosts of the cluster beside which the last start was refused, because it couldn't be asked.
+    /// See [#refusedHosts].
     private static final String FILE = "launcher/unasked-cluster";
 
     /// The hosts that must answer. A leader needn't if any view shows that its log is as long as this server's.
@@ -27,7 +27,7 @@ public record UnaskedServers(LauncherFiles files) {
     /// @param wasRefusedByReport whether the [ServerStartRule] has recorded another cluster
     public Set<String> inDoubt(List<ClusterView> views, boolean wasRefusedByReport) throws IOException {
         long ownIndex = CaughtUpMark.read(files).map(CaughtUpMark::index).orElse(0L);
-        List<String> refused = files.read(FILE).orElse("").lines().toList();
+        List<String> refused = refusedHosts();
         Set<String> provenLeaders = views.stream()
                 .filter(view -> view.reachedIndex() >= ownIndex)
                 .flatMap(view -> view.leader().stream())
@@ -49,21 +49,29 @@ public record UnaskedServers(LauncherFiles files) {
     /// Records the cluster of a server that had to answer, and hasn't. If no view has an index, nothing speaks against
     /// that cluster, and the next start compares again.
     ///
-    /// @param others the addresses of the other tagged instances. This server's own may be a peer of any cluster
+    /// @param others the addresses at which an agent has answered. This server's own may be a peer of any cluster
     public void remember(String host, List<ClusterView> views, Collection<String> others) {
-        String hosts = views.stream()
+        remember(views.stream()
                 .filter(view -> view.reachedIndex() > 0 && hostsOf(view).contains(host))
                 .flatMap(view -> hostsOf(view).stream())
                 .filter(peer -> peer.equals(host) || others.contains(peer))
                 .distinct()
-                .collect(Collectors.joining("\n"));
+                .toList());
+    }
+
+    void remember(List<String> hosts) {
         try {
             if (!hosts.isEmpty()) {
-                files.write(FILE, hosts + "\n");
+                files.write(FILE, String.join("\n", hosts) + "\n");
             }
         } catch (IOException e) {
             // A full disk must not cancel the refusal. The next start compares the indexes again.
         }
+    }
+
+    /// The hosts of the cluster beside which the last start was refused.
+    public List<String> refusedHosts() throws IOException {
+        return files.read(FILE).orElse("").lines().toList();
     }
 
     /// Call when the server starts.

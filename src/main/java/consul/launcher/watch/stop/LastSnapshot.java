@@ -1,7 +1,8 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Need;
@@ -10,7 +11,6 @@ import consul.launcher.common.time.Timed;
 import consul.launcher.watch.context.WatchedAgent;
 import consul.launcher.watch.duty.AgentState;
 import consul.launcher.watch.duty.WakeRule;
-import consul.launcher.watch.health.AgentObservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,12 +30,21 @@ public record LastSnapshot(WatchedAgent agent, Duration limit, Sleeper sleeper, 
         return agent.profile().has(Duty.SNAPSHOT);
     }
 
+    /// If the agent fails to say, goes by the cluster's expected size.
     public boolean isOnlyVoter() {
         // Check the leader first: without a leader, the agent takes seconds to answer /v1/agent/self.
-        return AgentObservation.of(agent.client().leader()).hasLeader()
-                && agent.client().self() instanceof ApiAnswer.Ok(AgentSelf self)
-                && self.isLeader()
-                && self.otherVoters().isEmpty();
+        ApiAnswer<Boolean> answer =
+                agent.client().leader().then(leader -> leader.isEmpty() ? new Ok<>(false) : leadsAlone());
+        return switch (answer) {
+            case Ok(Boolean isOnlyVoter) -> isOnlyVoter;
+            case Failed<?> failure -> failure.isTemporary() && agent.profile().expectedServers() == 1;
+        };
+    }
+
+    private ApiAnswer<Boolean> leadsAlone() {
+        return agent.client()
+                .self()
+                .map(self -> self.isLeader() && self.otherVoters().isEmpty());
     }
 
     /// Blocks until the operator is done, or the limit is reached. No other thread may give the operator work

@@ -1,10 +1,8 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.agent.servers.Voters;
 import java.time.Duration;
-import java.util.List;
 
 /// Decides whether and when a server leaves the cluster before its instance is terminated. Pure.
 ///
@@ -22,14 +20,11 @@ final class LeavePolicy {
     private LeavePolicy() {}
 
     /// The leader leaves last. A server that left at the same moment as the leader would stay in the raft
-    /// configuration.
-    static boolean leaderWaits(Duration waited) {
-        return waited.compareTo(LEADERS_DELAY) < 0;
-    }
-
-    /// A non-voter is probably this server's replacement, and should become a voter before this server leaves.
-    static boolean waitsForReplacement(List<AutopilotServer> servers, Duration waited) {
-        return waited.compareTo(LONGEST_JOIN) < 0 && !servers.stream().allMatch(AutopilotServer::voter);
+    /// configuration. A non-voter is probably this server's replacement, and should become a voter first.
+    static boolean waitsForItsTurn(boolean mayLead, boolean mayHaveNonVoter, Duration waited) {
+        boolean waitsForOthers = mayLead && waited.compareTo(LEADERS_DELAY) < 0;
+        boolean waitsForReplacement = mayHaveNonVoter && waited.compareTo(LONGEST_JOIN) < 0;
+        return waitsForOthers || waitsForReplacement;
     }
 
     /// @param reason for the log

@@ -12,7 +12,6 @@ import consul.launcher.common.time.Sleeper;
 import consul.launcher.host.process.SupervisorListener.Way;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.duty.DutyProfile;
-import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.stop.LeavePolicy.LeaveDecision;
 import java.time.Duration;
 import java.util.List;
@@ -77,11 +76,9 @@ public final class LeaveProcedure {
     /// Autopilot's servers, for a server that waits for its turn to leave. A stop has no time to watch the voters, and
     /// goes by these observations. Empty during a leave and without a leader, since Consul would hold the request,
     /// and then log an error.
-    List<AutopilotServer> observeServers(ConsulClient agent) {
-        if (leaving || !AgentObservation.of(agent.leader()).hasLeader()) {
-            return List.of();
-        }
-        return progress.observe(agent).toOptional().orElse(List.of());
+    ApiAnswer<List<AutopilotServer>> observeServers(ConsulClient agent) {
+        ApiAnswer<List<AutopilotServer>> none = new ApiAnswer.Ok<>(List.of());
+        return leaving ? none : agent.leader().then(leader -> leader.isEmpty() ? none : progress.observe(agent));
     }
 
     /// The container is being stopped, so there will be no later attempt.

@@ -2,6 +2,8 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
@@ -20,6 +22,13 @@ final class RaftRemoval {
 
     /// Short, since a firewall may drop requests to other servers, and a stopping launcher has only seconds left.
     private static final Duration OTHERS_TIMEOUT = Duration.ofMillis(500);
+
+    /// What another server says about this one's place in the raft configuration.
+    private enum Word {
+        LISTED,
+        MISSING,
+        NONE
+    }
 
     private final ConsulClient agent;
     private final AgentSelf self;
@@ -103,30 +112,47 @@ final class RaftRemoval {
                 continue;
             }
             ConsulClient other = agent.at(Member.host(peer), OTHERS_TIMEOUT);
-            List<String> shown = other.peers().toOptional().orElse(List.of());
-            if (!shown.contains(peer)) {
-                // The peer doesn't answer, or it has left too and its configuration is outdated.
-                continue;
-            }
-            if (new DatacenterClient(other).isOutside(self.datacenter())) {
-                // A server of another datacenter has taken over the address of a dead peer.
-                continue;
-            }
-            if (shown.contains(address)) {
-                isListed = true;
-                removed = false;
-                removeThrough(other);
-            } else if (removed || isLeader(other, peer)) {
-                return true;
-            } else {
-                isMissing = true;
+            switch (wordOf(other, peer)) {
+                case LISTED -> {
+                    isListed = true;
+                    removed = false;
+                    removeThrough(other);
+                }
+                case MISSING -> {
+                    if (removed || isLeader(other, peer)) {
+                        return true;
+                    }
+                    isMissing = true;
+                }
+                case NONE -> {}
             }
         }
         return removed || (isMissing && !isListed);
     }
 
+    private Word wordOf(ConsulClient other, String raftAddress) {
+        return switch (other.peers()) {
+            // The peer has left too, and its configuration is outdated.
+            case Ok(List<String> shown) when !shown.contains(raftAddress) -> Word.NONE;
+            case Ok(List<String> shown) -> unlessOfAnotherDatacenter(other, shown.contains(address));
+            case Failed<?> _ -> Word.NONE;
+        };
+    }
+
+    /// A server of another datacenter may have taken over the address of a dead peer.
+    private Word unlessOfAnotherDatacenter(ConsulClient other, boolean isListed) {
+        return switch (new DatacenterClient(other).name()) {
+            case Ok(String datacenter) when !datacenter.equals(self.datacenter()) -> Word.NONE;
+            case Ok<String> _ -> isListed ? Word.LISTED : Word.MISSING;
+            case Failed<?> _ -> isListed ? Word.LISTED : Word.NONE;
+        };
+    }
+
     private static boolean isLeader(ConsulClient server, String raftAddress) {
-        return server.leader() instanceof ApiAnswer.Ok(String leader) && leader.equals(raftAddress);
+        return switch (server.leader()) {
+            case Ok(String leader) -> leader.equals(raftAddress);
+            case Failed<?> _ -> false;
+        };
     }
 
     /// What the user can do if the removal isn't confirmed.

@@ -2,6 +2,7 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Duty;
@@ -91,11 +92,14 @@ public final class TerminationPoll {
             return true;
         }
         Duration waited = Duration.between(instance.since(), agent.clock().instant());
-        List<AutopilotServer> servers = leave.observeServers(agent.client());
-        boolean isLeader = agent.client().self() instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader();
-        if (isLeader && LeavePolicy.leaderWaits(waited)) {
-            return false;
-        }
-        return !LeavePolicy.waitsForReplacement(servers, waited);
+        boolean mayHaveNonVoter = switch (leave.observeServers(agent.client())) {
+            case Ok(List<AutopilotServer> servers) -> !servers.stream().allMatch(AutopilotServer::voter);
+            case ApiAnswer.Failed<?> failure -> failure.isTemporary();
+        };
+        boolean mayLead = switch (agent.client().self()) {
+            case Ok(AgentSelf self) -> self.isLeader();
+            case ApiAnswer.Failed<?> failure -> failure.isTemporary();
+        };
+        return !LeavePolicy.waitsForItsTurn(mayLead, mayHaveNonVoter, waited);
     }
 }

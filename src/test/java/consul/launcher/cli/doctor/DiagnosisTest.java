@@ -9,11 +9,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.command.AgentRole;
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.json.Json;
 import consul.launcher.host.container.DataDirectoryLock;
 import consul.launcher.host.process.ProcessIdentity;
 import consul.launcher.operator.evidence.BlockedReason;
+import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.ServerCertificate;
 import consul.launcher.watch.health.AgentCondition;
@@ -138,6 +140,39 @@ final class DiagnosisTest {
         assertEquals(0, run("doctor"), this::said);
 
         assertFalse(said().contains("more are alive"), this::said);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/v1/agent/members, servers", "/v1/agent/self, ACL rules"})
+    void doctorSaysWhatAFailedRequestHasLeftUnchecked(String path, String subject) {
+        own.keys.put("/v1/internal/acl/authorize", "ACL support disabled");
+        own.failing.add(path);
+
+        run("doctor");
+
+        assertTrue(said().matches("(?s).*verdict: [^\n]*not checked: [^\n]*" + subject + ".*"), this::said);
+    }
+
+    @Test
+    void doctorDoesNotTakeAFailedRequestForAMissingLeader() {
+        own.failing.add("/v1/status/leader");
+
+        new WriteExam(own.open(), new DoctorReport(line.context(home, home, ""))).run(AgentRole.SERVER);
+
+        assertTrue(said().matches("(?s)writes +- .*HTTP 503.*"), this::said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor"})
+    void snapshotsAreNotCalledSoundWhileTheLeadersLastRoundCannotBeRead(String command) throws IOException {
+        Path store = Files.createDirectory(home.resolve("store"));
+        Files.createFile(store.resolve(new SnapshotName(NOW, "dc1", 100, "1.8.7", "0123456789abcdef").toString()));
+        line.variables.put("CONSUL_SNAPSHOT_URL", "file://" + store);
+        own.failing.add("/v1/catalog/service/consul-snapshot");
+
+        run(command);
+
+        assertTrue(said().lines().anyMatch(row -> row.matches("snapshots .*HTTP 503.*")), this::said);
     }
 
     @Test

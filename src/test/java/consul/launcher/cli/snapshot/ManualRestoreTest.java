@@ -177,6 +177,21 @@ final class ManualRestoreTest {
     }
 
     @Test
+    void advisesTheRestartOfASecondaryAlthoughTheRestoreHasReplacedTheToken() {
+        agent.primaryDatacenter = "primary";
+        agent.keys.put("/v1/snapshot", "");
+        agent.onAsked = question -> {
+            if (question.equals("PUT /v1/snapshot")) {
+                agent.denied.add("/v1/agent/");
+            }
+        };
+
+        assertEquals(0, line.run(home, "", "snapshot", "restore", "--yes"), line.err::toString);
+
+        line.err.assertHas("restart this datacenter's servers");
+    }
+
+    @Test
     void keepsOnlyWhatItSendsWhileItSavesThePresentState() {
         List<Integer> files = new CopyOnWriteArrayList<>();
         agent.onAsked = question -> {

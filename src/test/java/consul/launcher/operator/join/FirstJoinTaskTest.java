@@ -8,6 +8,7 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instances;
@@ -37,6 +38,7 @@ final class FirstJoinTaskTest {
 
     private final List<Long> searchSeconds = new ArrayList<>();
     private Instant now = Instant.EPOCH;
+    private boolean ec2AnswersOnlyOnce;
 
     @BeforeEach
     void setUp() {
@@ -61,6 +63,9 @@ final class FirstJoinTaskTest {
 
     private DescribeInstancesResult tagged() {
         searchSeconds.add(now.getEpochSecond());
+        if (ec2AnswersOnlyOnce && searchSeconds.size() > 1) {
+            return AwsFailure.incomplete("throttled");
+        }
         return new DescribeInstancesResult.Instances(
                 List.of(Ec2Instances.of("i-00000001", Ec2Instance.State.RUNNING, Optional.of("10.0.0.1"))));
     }
@@ -76,6 +81,15 @@ final class FirstJoinTaskTest {
         assertEquals(seconds, searchSeconds.toString());
         // Every 2 s, from second 2 to second 118.
         assertEquals(59, client.asked("PUT /v1/agent/join/10.0.0.1"));
+    }
+
+    @Test
+    void goesOnTryingTheKnownAddressesAfterAFailedSearch() {
+        ec2AnswersOnlyOnce = true;
+
+        run(0);
+
+        assertTrue(client.asked("PUT /v1/agent/join/10.0.0.1") > 50, client.asked::toString);
     }
 
     @Test

@@ -8,11 +8,13 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoveryMode;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.Ec2Instance;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,20 @@ final class UntidyOutageTest {
         assertFalse(beside.said.has(warning), beside.said::toString);
 
         assertTrue(beside.pollUntil(server, () -> beside.said.has(warning)), beside.said::toString);
+    }
+
+    @Test
+    void namesATaggedInstanceWithoutAnAgentAlthoughEc2FailedAtFirst() {
+        Outage beside = new Outage();
+        beside.instances.put(Scene.instance("d"), Ec2Instance.State.RUNNING);
+        beside.failure = Optional.of(new AwsFailure(AwsFailure.Kind.THROTTLED, "Throttling", "EC2 throttles"));
+        InProcessLauncher server = beside.launcher();
+        beside.poll(server, 60);
+
+        beside.failure = Optional.empty();
+        beside.poll(server, 600);
+
+        beside.said.assertHas("would block a quorum recovery: " + Scene.instance("d"));
     }
 
     @ParameterizedTest

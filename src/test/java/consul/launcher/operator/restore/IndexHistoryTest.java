@@ -1,11 +1,14 @@
 package consul.launcher.operator.restore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.restore.RestoreIndex.Target;
 import consul.launcher.operator.store.FileSnapshotStore;
 import consul.launcher.operator.store.SnapshotName;
+import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.RecordedFormat;
 import consul.launcher.testkit.RecordedLog;
 import java.io.IOException;
@@ -102,6 +105,36 @@ final class IndexHistoryTest {
 
         assertEquals(5_000_100, history().nextIndex(snapshot, NEW_CLUSTER));
         log.assertHas("is ignored");
+    }
+
+    @Test
+    void givesNoIndexWhileTheNoteCannotBeRead() throws IOException {
+        SnapshotName snapshot = store("dc1", Duration.ZERO, 100);
+        Files.createDirectory(directory.resolve(IndexHistory.TEXT));
+
+        assertThrows(SnapshotException.class, () -> history().nextIndex(snapshot, NEW_CLUSTER));
+    }
+
+    @Test
+    void givesNoIndexWhileThatOfTheRunningClusterCannotBeRead() throws IOException {
+        SnapshotName snapshot = store("dc1", Duration.ZERO, 100);
+        try (var agent = new FakeAgent("1", 1)) {
+            agent.down = true;
+
+            assertThrows(SnapshotException.class, () -> history().nextIndex(snapshot, agent.open(), false));
+        }
+    }
+
+    @Test
+    void staysAheadOfTheRunningClusterAtAClientThatMayNotAskAutopilot() throws IOException {
+        SnapshotName snapshot = store("dc1", Duration.ZERO, 100);
+        try (var client = new FakeAgent("1", 1)) {
+            client.isServer = false;
+            client.denied.add("/v1/operator/");
+            client.index = 90_000_000;
+
+            assertEquals(95_000_000, history().nextIndex(snapshot, client.open(), false));
+        }
     }
 
     @Test

@@ -2,12 +2,14 @@ package consul.launcher.start.context;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.cli.CommandLine;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.host.process.RunningAgents.Agent;
+import consul.launcher.testkit.FakeAgent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -156,6 +158,22 @@ final class TargetAgentTest {
         var target = new TargetAgent(command.context(directory, directory, "").settings(), directory, List.of());
 
         assertEquals(9501, target.client(Duration.ofSeconds(1)).security().httpsPort());
+    }
+
+    /// The token would otherwise go to the other servers in plain text.
+    @Test
+    void expectsHttpsIfTheAgentFailsToSayWhetherTheServersHaveIt() {
+        try (var agent = new FakeAgent("1", 1)) {
+            agent.failing.add("/v1/agent/self");
+            var command = new CommandLine();
+            command.variables.put("CONSUL_CONFIG_DIR", directory.resolve("none").toString());
+            command.variables.put("CONSUL_HTTP_ADDR", agent.url());
+            command.variables.put("CONSUL_HTTP_TOKEN", "a-token");
+            var target =
+                    new TargetAgent(command.context(directory, directory, "").settings(), directory, List.of());
+
+            assertTrue(target.apiSettingsOfCluster().security().serversHaveHttps());
+        }
     }
 
     private TargetAgent agentsAt(String... addresses) {

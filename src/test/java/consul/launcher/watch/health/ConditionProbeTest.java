@@ -107,6 +107,19 @@ final class ConditionProbeTest {
     }
 
     @Test
+    void doesNotPassANonVoterWhoseOwnConfigurationFailsToBeRead() {
+        agent.denied.add(AUTOPILOT);
+        agent.configuration = List.of(new RaftServer(agent.id, agent.raftAddress(), false));
+        agent.onAsked = question -> {
+            if (question.equals(AUTOPILOT)) {
+                agent.failing.add("/v1/agent/self");
+            }
+        };
+
+        assertEquals(AgentCondition.NOT_VOTING, server().find(READY, STARTING));
+    }
+
+    @Test
     void asksAnAdmittedAndReadyServerOnlyForItsOwnState() {
         assertEquals(AgentCondition.WORKING, server().find(READY, ADMITTED));
         assertEquals(List.of(OWN_READ), agent.asked);

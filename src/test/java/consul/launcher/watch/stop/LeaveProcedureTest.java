@@ -55,6 +55,7 @@ final class LeaveProcedureTest {
         agent.leader = "127.0.0.1:8302";
         agent.configuration = all;
         agent.keys.put("/v1/operator/raft/peer", "");
+        agent.keys.put("/v1/catalog/datacenters", "[\"dc1\"]");
         agent.onAsked = this::act;
     }
 
@@ -240,6 +241,16 @@ final class LeaveProcedureTest {
         LeaveProcedure procedure = leave(LeaveMode.AUTO);
         agent.configuration = others;
         agent.keys.put("/v1/catalog/datacenters", "[\"dc2\", \"dc1\"]");
+
+        assertFalse(procedure.hasLeft());
+    }
+
+    @Test
+    void takesNoConfirmationFromAPeerWhoseDatacenterIsUnknown() throws InterruptedException {
+        agent.next.put(REMOVE, reply(403, "Permission denied"));
+        LeaveProcedure procedure = leave(LeaveMode.AUTO);
+        agent.configuration = others;
+        agent.failing.add("/v1/catalog/datacenters");
 
         assertFalse(procedure.hasLeft());
     }

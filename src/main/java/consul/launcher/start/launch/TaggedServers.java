@@ -1,0 +1,157 @@
+package consul.launcher.start.launch;
+
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
+import consul.launcher.agent.api.ApiLocation;
+import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.ExpectedNode;
+import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.agent.servers.ConsulAgents;
+import consul.launcher.agent.servers.ConsulAgents.ClusterView;
+import consul.launcher.common.log.Docs;
+import consul.launcher.common.settings.ConsulApiSettings;
+import consul.launcher.common.settings.Settings;
+import consul.launcher.start.context.LaunchException;
+import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.plan.CloudAutoJoin;
+import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.watch.dispatch.ServerSearch;
+import consul.launcher.watch.raftlog.ServerStartRule;
+import consul.launcher.watch.raftlog.UnaskedServers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds and asks the other servers before a server with data starts. A failed request proves nothing about a cluster,
+/// so it never ends an earlier refusal.
+final class TaggedServers {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /// For five requests to each agent. One that can't be reached takes only the time of the first.
+    private static final Duration PATIENCE_WITHOUT_TOKEN = TIMEOUT.multipliedBy(5);
+
+    /// For a server that is known to run. With a tenth of a processor, a JVM's first TLS handshake takes many seconds.
+    private static final Duration PATIENCE_IN_DOUBT = Duration.ofSeconds(30);
+
+    private static final String UNCHECKED = "To start unchecked, set CONSUL_QUORUM_RECOVERY=off";
+
+    private final LaunchPlan plan;
+    private final LauncherContext context;
+    private final Settings settings;
+    private final ExplicitSettings explicit;
+    private final ServerStartRule startRule;
+    private final UnaskedServers unasked;
+
+    /// Consul doesn't run yet, so this only provides the port, the token and the certificates for other servers.
+    private final ConsulClient own;
+
+    TaggedServers(LaunchPlan plan, LauncherContext context, ServerStartRule startRule) {
+        this.plan = plan;
+        this.context = context;
+        this.settings = context.settings().with(plan.discovery().implied());
+        this.explicit = ExplicitSettings.of(plan.agentArguments());
+        this.startRule = startRule;
+        this.unasked = new UnaskedServers(startRule.files());
+
+        ConsulApiSettings api = settings.consulApi();
+        ApiLocation location = ApiLocator.location(api, List.of(plan.agentArguments()));
+        var node = new ExpectedNode(Optional.empty(), plan.dataDirectory());
+        this.own = ConsulClient.own(location, api, node, TIMEOUT, _ -> {});
+    }
+
+    /// The answers of the servers with the cluster's tag, except servers of other datacenters.
+    ///
+    /// @throws LaunchException if a server that must answer can't be asked
+    List<AgentReport> get() throws IOException {
+        var autoJoin =
+                new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
+        ServerSearch search = autoJoin.askOperator(plan.discovery(), context.log());
+        search.problems().forEach(context.log()::warn);
+        boolean wasRefused = startRule.hasRefused() || !unasked.refusedHosts().isEmpty();
+        return switch (search) {
+            case ServerSearch.Found found -> ask(found, wasRefused);
+            case ServerSearch.Unanswered _ when wasRefused -> throw refusalAsBefore("EC2 can't be asked");
+            // Nothing shows an empty cluster yet, and new servers might form one while this server stays away.
+            case ServerSearch.Unanswered _ -> List.of();
+        };
+    }
+
+    private List<AgentReport> ask(ServerSearch.Found found, boolean wasRefused) throws IOException {
+        var agents = new ConsulAgents(own, own::at);
+        Map<String, AgentReport> reports =
+                new HashMap<>(ConsulAgents.ofThoseThatAnswer(agents.ask(found.addresses(), TIMEOUT)));
+        List<String> withoutReport = found.addresses().stream()
+                .filter(address -> !reports.containsKey(address))
+                .toList();
+        Map<String, ClusterView> views = new HashMap<>(agents.views(withoutReport, PATIENCE_WITHOUT_TOKEN));
+        views.values().removeIf(view -> !isOwnDatacenter(view.datacenter()));
+
+        for (String host : unasked.inDoubt(List.copyOf(views.values()), startRule.hasRefused())) {
+            if (!reports.containsKey(host) && runs(host)) {
+                insistOnReport(host, views, wasRefused).ifPresent(report -> reports.put(host, report));
+            }
+        }
+        for (String host : unasked.refusedHosts()) {
+            if (found.allAddresses().contains(host) && !reports.containsKey(host) && !runs(host)) {
+                throw refusalAsBefore("its instance at " + host + " runs, but doesn't answer");
+            }
+        }
+        return reports.values().stream()
+                .filter(server -> isOwnDatacenter(server.agent().datacenter()))
+                .toList();
+    }
+
+    /// Asks a server whose cluster may be an empty one. Empty if this server may start without its report.
+    ///
+    /// @param views by the address that was asked
+    private Optional<AgentReport> insistOnReport(String host, Map<String, ClusterView> views, boolean wasRefused) {
+        ConsulClient server = own.at(host, PATIENCE_IN_DOUBT);
+        boolean hasIndex = views.values().stream().anyMatch(view -> view.reachedIndex() > 0);
+        return switch (new ConsulAgents(server, server::at).self()) {
+            case Ok(AgentReport report) -> Optional.of(report);
+            // A sound cluster may deny this token for ever. So only an index counts against it, and only this once.
+            case ApiAnswer.Denied<?> _ when !hasIndex && !wasRefused -> Optional.empty();
+            case ApiAnswer.Denied<?> denial -> throw refusalOfUnasked(host, denial, "let this token read its agent");
+            case Failed<?> _ when !runs(host) -> Optional.empty();
+            case Failed<?> failure -> {
+                unasked.remember(host, List.copyOf(views.values()), views.keySet());
+                throw refusalOfUnasked(
+                        host, failure, "open the HTTPS port among the servers, and check their certificates");
+            }
+        };
+    }
+
+    /// A server that has died is still named for a while, and overwrites nothing.
+    private boolean runs(String host) {
+        return !(own.at(host).leader() instanceof Failed);
+    }
+
+    private static LaunchException refusalOfUnasked(String host, Failed<?> failure, String remedy) {
+        return new LaunchException(
+                LaunchException.FAILED,
+                host + " is a server of a cluster that may be an empty one, which would replace this server's data, and"
+                        + " it can't be asked (" + failure.describe() + "): first check that it has your data. Then "
+                        + remedy + ". " + UNCHECKED);
+    }
+
+    private static LaunchException refusalAsBefore(String why) {
+        return new LaunchException(
+                LaunchException.FAILED,
+                "the last start was refused beside a cluster that would replace this server's data, and that cluster may"
+                        + " still exist, since " + why + ": see \"An empty cluster\" in " + Docs.page("recovery.md")
+                        + ". "
+                        + UNCHECKED);
+    }
+
+    /// If part of the configuration can't be read, the datacenter is unknown, and every server counts.
+    private boolean isOwnDatacenter(String datacenter) {
+        return !explicit.isComplete() || datacenter.equals(explicit.datacenter());
+    }
+}
